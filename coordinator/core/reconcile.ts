@@ -30,6 +30,7 @@ import { settleShares } from './declared/share-work.ts';
 import { advancePlan } from './execution/advance-plan.ts';
 import { isChangingPool, plansInTurn } from './execution/concurrent-plans.ts';
 import { ordersToSend, unreadOutUntil } from './execution/orders-to-send.ts';
+import { followRebuilds } from './gates/follow-rebuilds.ts';
 import { advanceRepair, isRepair, needsCurrentFindings } from './goals/repairs/advance-repair.ts';
 import { isEmergency, judgeLevel } from './growth/level.ts';
 import { collectFindings } from './health/collect-findings.ts';
@@ -91,6 +92,7 @@ export function reconcile(before: State, now: number): Reconciliation {
     behindSince: behind,
     missingSince: followMissing(state.missingSince, cluster),
     unfilledSince: followUnfilled(state.unfilledSince ?? {}, cluster),
+    rebuildingSince: followRebuilds(state.rebuildingSince ?? {}, cluster),
     cutOffSince: followCutOff(state.cutOffSince ?? {}, cluster),
     ...(current.declaration &&
       current.declaration !== before.declaration && { declaration: current.declaration }),

@@ -170,6 +170,7 @@ function carriedOver(from: Partial<CarriedOver>): Required<CarriedOver> {
     chores: from.chores ?? new Map(),
     missingSince: from.missingSince ?? {},
     unfilledSince: from.unfilledSince ?? {},
+    rebuildingSince: from.rebuildingSince ?? {},
     cutOffSince: from.cutOffSince ?? {},
   };
 }

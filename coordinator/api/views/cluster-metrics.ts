@@ -16,6 +16,7 @@ import {
 } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { sessionsOf, type VolumeReplica } from '../../core/cluster/volume-sessions.ts';
+import { type CopyCount, countCopies } from '../../core/gates/count-copies.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Current } from '../../loop/current.ts';
@@ -68,9 +69,16 @@ const subvolumeGauges: Record<string, Gauge<Of<Subvolume>>> = {
   mortar_subvolume_free_bytes: ['Free space for clients', ([, { freeBytes }]) => freeBytes],
 };
 
+const copyGauges: Record<string, Gauge<Of<CopyCount & { readonly index: number }>>> = {
+  mortar_subvolume_copies: ['Bricks that are proved copies', ([, { proved }]) => proved.length],
+  mortar_subvolume_readable: ['Whether clients can read', ([, { canRead }]) => canRead],
+  mortar_subvolume_writable: ['Whether clients can write', ([, { canWrite }]) => canWrite],
+  mortar_subvolume_rebuilt_ratio: ['Progress of a rebuild, from 0 to 1', ([, count]) => count.rebuiltShare],
+};
+
 const volumeGauges: Record<string, Gauge<ClusterVolume>> = {
   mortar_volume_started: ['Whether the volume is started', ({ volume }) => volume.status === 'started'],
-  mortar_volume_degraded: ['Whether bricks of the volume are down', isDegraded],
+  mortar_volume_degraded: ['Whether a subvolume lacks a proved copy', isDegraded],
   mortar_volume_consistent: [
     'Whether all servers have the same configuration of the volume',
     ({ isConsistent }) => isConsistent,
@@ -127,7 +135,10 @@ export function* exposeCluster(current: Current): Generator<string> {
   const subvolumes = cluster.volumes.flatMap(({ volume, subvolumes }) =>
     subvolumes.map((subvolume): Of<Subvolume> => [volume, subvolume]),
   );
-  const ofSubvolume = ([volume, { index }]: Of<Subvolume>) => ({ volume: volume.name, subvolume: index });
+  const ofSubvolume = ([volume, { index }]: Of<{ index: number }>) => ({
+    volume: volume.name,
+    subvolume: index,
+  });
   const forecasts = cluster.volumes.map((each) => viewForecast(current, each));
   const boundsOf = (fullAt: FullAt | null, labels: Record<string, string | number>) =>
     Object.entries(fullAt ?? {}).map(([bound, at]) => ({ labels: { ...labels, bound }, at }));
@@ -180,6 +191,10 @@ export function* exposeCluster(current: Current): Generator<string> {
     brickGauges,
   );
   yield exposeGauges(subvolumes, ofSubvolume, subvolumeGauges);
+  const counts = subvolumes
+    .filter(([{ status }]) => status === 'started')
+    .map(([volume, { index, bricks }]) => [volume, { index, ...countCopies(volume, bricks) }] as const);
+  yield exposeGauges(counts, ofSubvolume, copyGauges);
   // Another label on the series above would interrupt their history, and break the joins of users.
   yield exposeGauges(subvolumes, (each) => ({ ...ofSubvolume(each), number: each[1].index + 1 }), {
     mortar_subvolume_info: info(

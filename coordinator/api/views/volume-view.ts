@@ -12,6 +12,7 @@ import { areClientsKnown } from '../../core/clients/lost-clients.ts';
 import { usersOf } from '../../core/clients/volume-users.ts';
 import { bricksOf, type ClusterVolume, type Subvolume } from '../../core/cluster/cluster.ts';
 import { decideGrowth } from '../../core/decisions/decide-growth.ts';
+import { countCopies, describeCopies } from '../../core/gates/count-copies.ts';
 import { filledSubvolumes } from '../../core/growth/filled-subvolumes.ts';
 import { criticalByVolume } from '../../core/health/critical-volumes.ts';
 import { conditionOf, conditions } from '../../core/health/volume-condition.ts';
@@ -43,7 +44,21 @@ const Fill = Type.Object({
   freePercent: Nullable(Type.Number({ minimum: 0, maximum: 100 })),
 });
 
-export const SubvolumeView = Type.Object({ ...Fill.properties, bricks: Type.Array(BrickView) });
+const Copies = Type.Object({
+  /** The bricks that are up and have missed nothing. */
+  proved: Count,
+  canRead: Type.Boolean(),
+  canWrite: Type.Boolean(),
+  /** Such as `2 of 3 copies, rebuilding, 40%`. */
+  sentence: Type.String(),
+});
+
+export const SubvolumeView = Type.Object({
+  ...Fill.properties,
+  /** Null if the volume is not started. */
+  copies: Nullable(Copies),
+  bricks: Type.Array(BrickView),
+});
 export type SubvolumeView = Static<typeof SubvolumeView>;
 
 export const PolicyView = Type.Object({
@@ -218,7 +233,11 @@ export function viewVolume(current: Current, cluster: ClusterVolume): VolumeView
     directoryQuotas: viewDirectoryQuotas(current, cluster),
     subvolumes: [...cluster.subvolumes]
       .sort((a, b) => (a.freePercent ?? -1) - (b.freePercent ?? -1) || a.index - b.index)
-      .map((subvolume) => ({ ...fillOf(subvolume), bricks: viewBricksOf(cluster, subvolume) })),
+      .map((subvolume) => ({
+        ...fillOf(subvolume),
+        copies: copiesOf(cluster, subvolume),
+        bricks: viewBricksOf(cluster, subvolume),
+      })),
   };
 }
 
@@ -244,6 +263,13 @@ function proposalRisksOn(current: Current, { volume }: ClusterVolume): Risk[] {
 /** Returns the newest decision about `volume`. Null before the first one. */
 export function decisionOn({ decisions }: Current, volume: VolumeName): Decision | null {
   return decisions.find((decision) => decision.volume === volume) ?? null;
+}
+
+function copiesOf({ volume }: ClusterVolume, { bricks }: Subvolume): SubvolumeView['copies'] {
+  if (volume.status !== 'started') return null;
+  const count = countCopies(volume, bricks);
+  const { proved, canRead, canWrite } = count;
+  return { proved: proved.length, canRead, canWrite, sentence: describeCopies(count) };
 }
 
 function fillOf({ index, sizeBytes, freeBytes, freePercent }: Subvolume) {

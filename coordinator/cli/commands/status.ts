@@ -134,9 +134,9 @@ function troubleOf({ isFresh, failedSections, peers, bricks }: ServerSummary): n
 }
 
 /** Volumes with unwritable files come first, then those with missing copies, then those that cannot grow. */
-function needOf({ condition, bricksUp, shape, decision }: VolumeSummary): number {
+function needOf({ condition, decision }: VolumeSummary): number {
   if (condition?.kind === 'offline') return 5;
-  if (bricksUp.up < shape.bricks) return 4;
+  if (condition?.kind !== 'healthy') return 4;
   if (decision === null || decision.kind === 'nothing-to-do') return 0;
   if (decision.kind === 'off') return 1;
   return decision.kind === 'no-room' || decision.kind === 'blocked' ? 3 : 2;

@@ -233,7 +233,7 @@ function adviceFor(volume: VolumeView): string {
   return `${once}\nTo let Mortar propose expansions:\n  mortar policy ${name} --set mode=plan\n`;
 }
 
-/** Returns `degraded` or `offline`, or nothing if all bricks are up. */
+/** Returns `degraded` or `offline`, or nothing if all copies are proved. */
 function troubleOf({ condition }: VolumeSummary): string[] {
   return condition == null || condition.kind === 'healthy' ? [] : [condition.kind];
 }

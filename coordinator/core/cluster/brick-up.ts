@@ -3,6 +3,7 @@
 // each other, so a brick counts as down only after it has been missing for longer.
 
 import type { VolumeId } from '../../../shared/model/names.ts';
+import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterBrick, type ClusterVolume } from './cluster.ts';
 
 /** glusterd may take this long to answer an agent after a change. */
@@ -16,6 +17,8 @@ export interface PoolCondition {
   readonly missingSince: MissingSince;
   /** The bricks that stay unfilled, by `brickKey`. */
   readonly unfilled?: readonly string[];
+  /** The same for those that are being rebuilt. */
+  readonly rebuilding?: readonly string[];
 }
 
 /** Whether `member`, a brick of the volume `id`, is up; null if unknown. `isDead`: its server is offline and unreachable. */
@@ -57,6 +60,6 @@ export function followKeys(before: MissingSince, keys: readonly string[], now: n
   return Object.fromEntries(keys.map((key) => [key, Math.min(before[key] ?? now, now)]));
 }
 
-export function brickKey(id: VolumeId, brick: ClusterBrick['brick']): string {
+export function brickKey(id: VolumeId, brick: BrickName): string {
   return `${id} ${brickSpec(brick)}`;
 }

@@ -76,6 +76,8 @@ export interface State {
   readonly missingSince: MissingSince;
   /** Since when bricks lack most files of their set. */
   readonly unfilledSince?: MissingSince;
+  /** Since when bricks are seen being rebuilt. */
+  readonly rebuildingSince?: MissingSince;
   /** The same for clients that miss a brick (clients/cut-off-clients.ts). */
   readonly cutOffSince?: MissingSince;
   /**
@@ -128,6 +130,7 @@ export type CarriedOver = Pick<
   | 'chores'
   | 'missingSince'
   | 'unfilledSince'
+  | 'rebuildingSince'
   | 'cutOffSince'
 >;
 

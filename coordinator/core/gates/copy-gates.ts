@@ -2,7 +2,7 @@
 import { bricksOf } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { whyNotHealed } from '../redundancy/heal-daemons.ts';
-import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { whyUnproved } from '../redundancy/unfilled-bricks.ts';
 import { closedLayoutGates, type GateInput } from './volume-gates.ts';
 
 /** The sentences of all closed gates; empty if the bricks may be added. */
@@ -11,9 +11,7 @@ export function closedCopyGates(input: GateInput): string[] {
   const corrupt = bricksOf(input.volume).filter(({ seen }) => seen?.hasCorruptFiles);
   const sentences = [
     ...closedLayoutGates(input),
-    ...subvolumes.flatMap(
-      ({ bricks }) => whyNotHealed(volume, bricks) ?? describeUnfilled(unfilledBricks(bricks)) ?? [],
-    ),
+    ...subvolumes.flatMap(({ bricks }) => whyNotHealed(volume, bricks) ?? whyUnproved(bricks) ?? []),
     ...(corrupt.length === 0
       ? []
       : [`files on ${listBricks(corrupt)} are corrupt, and the heal could stop at them`]),

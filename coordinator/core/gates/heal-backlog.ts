@@ -5,8 +5,7 @@ import { isDead } from '../../../shared/model/report/lost-disk.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { ClusterBrick, ClusterVolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
-import { describeCrashed } from '../redundancy/crashed-bricks.ts';
-import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { incompleteBricks, whyUnproved } from '../redundancy/unfilled-bricks.ts';
 
 /** The difference between the indices of such a set that is normal without pending heals. */
 const marksInFlight = 64;
@@ -94,8 +93,8 @@ export function isEvenlyMarked({ volume: { kind }, subvolumes }: ClusterVolume):
     kind === 'disperse' &&
     subvolumes.every(
       ({ bricks }) =>
-        [...healSources(kind, bricks), ...unknownBacklog(kind, bricks), ...unfilledBricks(bricks)].length ===
-        0,
+        [...healSources(kind, bricks), ...unknownBacklog(kind, bricks), ...incompleteBricks(bricks)]
+          .length === 0,
     )
   );
 }
@@ -160,7 +159,7 @@ export function whyHealsPending(
   if (pending.length > 0)
     return `${listBricks(pending)} ${pending.length === 1 ? 'has' : 'have'} pending heals`;
   if (unknown.length > 0) return describeUnknownBacklog(unknown);
-  return describeUnfilled(sets.flatMap(({ left }) => unfilledBricks(left))) ?? describeCrashed(bricks);
+  return sets.flatMap(({ left }) => whyUnproved(left) ?? [])[0] ?? null;
 }
 
 export function describeUnknownBacklog(members: readonly ClusterBrick[]): string {

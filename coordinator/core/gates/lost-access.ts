@@ -23,8 +23,7 @@ import { doubtsOf, offlineMembers, type PoolMember, poolWith } from '../pool/poo
 import { type LostQuorum, lostQuorum, needsServerQuorum } from '../pool/server-quorum.ts';
 import { whyTlsFails } from '../pool/tls.ts';
 import { uuidOf } from '../pool/unclaimed-peers.ts';
-import { toleratedLosses } from '../redundancy/brick-in-set.ts';
-import { neededBricks } from '../redundancy/needed-bricks.ts';
+import { accessWith } from './count-copies.ts';
 
 const mostCauses = 5;
 
@@ -49,12 +48,10 @@ export function setsOn({ volumes }: Cluster, { name }: ClusterServer): SharedSet
 export function whyUnavailable({ volume: { volume }, set, up }: SharedSet): string[] {
   const name = `subvolume ${set.index + 1} of ${volume.name}`;
   const others = `${up.length} of ${set.bricks.length} bricks would be up`;
-  if (toleratedLosses(volume, up) < 0) return [`the files in ${name} would become unreadable: ${others}`];
-  const hasFirst = up.some((member) => member === set.bricks[0]);
-  const needed = neededBricks(volume, hasFirst);
-  if (up.length >= needed) return [];
-  // Replicas without their quorum refuse reads too.
-  return volume.kind === 'disperse'
+  const { needed, hasFiles, canRead, canWrite } = accessWith(volume, set.bricks, up);
+  if (!hasFiles) return [`the files in ${name} would become unreadable: ${others}`];
+  if (canWrite) return [];
+  return canRead
     ? [`${name} would become read-only: ${others}, and writing needs ${needed}`]
     : [`${name} would go offline: ${others}, and its quorum needs ${needed}`];
 }

@@ -7,8 +7,7 @@ import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
 import { variantsOf } from '../cluster/volume-reports.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
-import { describeCrashed } from '../redundancy/crashed-bricks.ts';
-import { describeUnfilled, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { whyUnproved } from '../redundancy/unfilled-bricks.ts';
 import {
   describeUnknownBacklog,
   hasUndeliveredData,
@@ -42,11 +41,7 @@ export function closedOutageGates(
     ...new Set(sets.flatMap(whyCannotReconnect)),
     ...whyQuorumLost(cluster, server),
     ...(heals.length > 0 ? heals : whyTooEarly(sets)),
-    ...sets.flatMap(
-      ({ set, up }) =>
-        describeUnfilled(unfilledBricks(set.bricks).filter((member) => up.includes(member))) ?? [],
-    ),
-    ...[describeCrashed(sets.flatMap(({ up }) => up)) ?? []].flat(),
+    ...sets.flatMap(({ set, up }) => whyUnproved(set.bricks, up) ?? []),
     ...sets.flatMap(({ set }) => whyNotCompared(set.bricks) ?? []),
   ];
 }

@@ -5,9 +5,9 @@ import type { ServerName } from '../../../shared/model/names.ts';
 import type { VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
-import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { incompleteBricks } from '../redundancy/unfilled-bricks.ts';
 import { serversOf } from '../view/view-volumes.ts';
-import { healSources } from './heal-backlog.ts';
+import { isBehind } from './count-copies.ts';
 
 /** Why `server` must not add bricks to the volume now, in one sentence; null if its brick is not known to be outdated. */
 export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): string | null {
@@ -21,10 +21,11 @@ export function whyBrickOutdated(volume: ClusterVolume, server: ServerName): str
 
 /** Whether `own` is known to lack changes that the other bricks of its `set` have. */
 export function isOutdated(own: ClusterBrick, set: readonly ClusterBrick[], kind: VolumeKind): boolean {
-  // After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times.
-  const sources = healSources(kind, set);
-  const isBehind = set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
-  return isBehind || (hasCrashed(own) && !set.every(hasCrashed)) || unfilledBricks(set).includes(own);
+  return (
+    isBehind(kind, own, set) ||
+    (hasCrashed(own) && !set.every(hasCrashed)) ||
+    incompleteBricks(set).includes(own)
+  );
 }
 
 /** The first online server of the volume that may add bricks. One of the oldest subvolume is preferred, because that has all directories. */

@@ -10,9 +10,8 @@ import {
 import { listBricks } from '../cluster/wording.ts';
 import { deadMembers, poolOf } from '../pool/pool.ts';
 import { type BrickInSet, livenessOf, toleratedLosses } from '../redundancy/brick-in-set.ts';
-import { describeCrashed } from '../redundancy/crashed-bricks.ts';
 import { whyNotHealed } from '../redundancy/heal-daemons.ts';
-import { describeUnfilled, hasAllFiles, unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { hasAllFiles, incompleteBricks, whyUnproved } from '../redundancy/unfilled-bricks.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import {
   describeUnknownBacklog,
@@ -94,9 +93,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     const unknown = unknownBacklog(kind, set, isDead);
     if (unknown.length > 0) return describeUnknownBacklog(unknown);
     const waiting = isDead ? backlogBesideDead(kind, found) : healBacklog(kind, set);
-    // Beside a dead brick, a crash cannot be settled. It is a loss of the plan instead.
-    if (waiting.length === 0)
-      return whyOthersUnfilled(volume, found, isDead) ?? (isDead ? null : describeCrashed(others));
+    if (waiting.length === 0) return whyOthersUnproved(volume, found, isDead);
     return `${listBricks(waiting)} ${waiting.length === 1 ? 'has' : 'have'} pending heals: the other bricks of the subvolume do not have this data yet`;
   },
 
@@ -117,7 +114,7 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     // A read-only disk still has its files.
     const isMounted =
       member.server?.isFresh === true && member.filesystem !== null && member.seen?.isBlank !== true;
-    if (!isMounted || hasAllFiles(volume, others, [...corrupt, ...unfilledBricks([member, ...others])]))
+    if (!isMounted || hasAllFiles(volume, others, [...corrupt, ...incompleteBricks([member, ...others])]))
       return null;
     return `${sentence}. To give up the files of the old brick, unmount its disk`;
   },
@@ -127,16 +124,22 @@ const replacementGates: Gates<GateName<'replacement'>, Question> = {
     isDead ? null : whyNotHealed(volume, found.others),
 };
 
-/** Beside an unfilled brick, only a dead or unfilled one may be replaced, and only if a complete copy remains. */
-function whyOthersUnfilled(
+/**
+ * Beside an incomplete brick, only a dead or incomplete one may be replaced, and only if a complete copy remains. Beside a dead brick, a crash
+ * cannot be settled. It is a loss of the plan instead.
+ */
+function whyOthersUnproved(
   { volume }: ClusterVolume,
   { member, others }: BrickInSet,
   isDead: boolean,
 ): string | null {
-  const unfilled = unfilledBricks([member, ...others]);
-  const isDeadOrUnfilled = isDead || unfilled.includes(member);
-  if (isDeadOrUnfilled && hasAllFiles(volume, others, unfilled)) return null;
-  return describeUnfilled(unfilled.filter((each) => each !== member));
+  const set = [member, ...others];
+  const incomplete = incompleteBricks(set);
+  const isSpared = (isDead || incomplete.includes(member)) && hasAllFiles(volume, others, incomplete);
+  return whyUnproved(
+    set,
+    others.filter((other) => (incomplete.includes(other) ? !isSpared : !isDead)),
+  );
 }
 
 /** The sentences of all closed gates for replacing `found`; empty if it may be replaced. */

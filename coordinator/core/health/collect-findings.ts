@@ -1,16 +1,17 @@
 // Finds all problems and notable facts at each activation from the newest reports. A finding disappears when its cause does. Old reports of
 // offline servers are not treated as current.
 
-import type { Finding } from '../../../shared/model/findings/finding.ts';
+import type { Finding, FindingCode } from '../../../shared/model/findings/finding.ts';
 import { hasFailed } from '../../../shared/model/report/section.ts';
 import { brickBySpec } from '../cluster/brick-by-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { type ClusterServer, volumesNamed } from '../cluster/cluster.ts';
+import { brickSpec, type ClusterServer, volumesNamed } from '../cluster/cluster.ts';
 import type { GrowthConclusion } from '../cluster/conclusion.ts';
 import type { State } from '../cluster/state.ts';
 import { isKnownToPeer } from '../cluster/unknown-volumes.ts';
 import type { AppliedDeclaration } from '../declared/apply-declaration.ts';
 import { inMixedPools } from '../pool/mixed-versions.ts';
+import { plannedRebuilds } from '../redundancy/planned-rebuilds.ts';
 import { withoutEarlySilences } from './awaited-servers.ts';
 import { markExpected } from './expected-findings.ts';
 import { accessFindings } from './findings/access-findings.ts';
@@ -94,7 +95,7 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const ripe = holdStarts(holdRemovals(findings, cluster), state, cluster);
+  const ripe = holdRebuilds(holdStarts(holdRemovals(findings, cluster), state, cluster), state, cluster);
   const current = untilHeardAgain(withMesh(ripe, cluster), state, cluster);
   const certain = withoutEarlySilences(current, state, cluster);
   const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
@@ -153,4 +154,15 @@ export function holdStarts(findings: Finding[], { plans }: State, cluster: Clust
   return findings.filter(
     (finding) => !isStopped(finding) || !starting.some((name) => name === volumeOf(finding)),
   );
+}
+
+/** What a brick shows while it is stopped, or its disk is changed. */
+const ofStopped: readonly FindingCode[] = ['brick-down', 'brick-unmounted', 'disk-replaced'];
+
+/** Leaves out what a rebuild does to its own bricks. Its finding stands for that. */
+function holdRebuilds(findings: Finding[], state: State, { now }: Cluster): Finding[] {
+  const stopped = plannedRebuilds(state, now).flatMap(({ brick, mayBeDown }) =>
+    mayBeDown ? brickSpec(brick) : [],
+  );
+  return findings.filter(({ code, subject }) => !stopped.includes(subject) || !ofStopped.includes(code));
 }

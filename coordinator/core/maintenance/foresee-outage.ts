@@ -4,19 +4,19 @@
 import { floatingHost } from '../../../shared/model/declared/declared-nfs.ts';
 import { hostOfSource } from '../../../shared/model/declared/mount-rules.ts';
 import { seen } from '../../../shared/model/report/section.ts';
+import type { ClusterBrick } from '../cluster/cluster.ts';
 import { type Cluster, type ClusterServer, type ClusterVolume, serverNamed } from '../cluster/cluster.ts';
 import { quietServers } from '../cluster/quiet-servers.ts';
 import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
+import { accessWith } from '../gates/count-copies.ts';
 import { type SharedSet, setsOn, whyUnavailable } from '../gates/lost-access.ts';
 import { closedOutageGates, whyRebalancing } from '../gates/outage-gates.ts';
 import { upgradeWarning, whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { knownNames } from '../pool/known-names.ts';
-import { toleratedLosses } from '../redundancy/brick-in-set.ts';
 import { type Departure, whyLocksLost, whyLocksUnknown } from '../redundancy/endangered-locks.ts';
-import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { certainOutages } from './certain-outages.ts';
 
 const locksUnchecked =
@@ -111,11 +111,13 @@ function whyOrdered(state: State, now: number): string[] {
 function describeDegraded(volume: ClusterVolume, sets: readonly SharedSet[], server: string): string[] {
   const own = sets.filter((each) => each.volume === volume && whyUnavailable(each).length === 0);
   const byState = Map.groupBy(own, ({ set, up }) => {
-    const spares = Math.min(
-      toleratedLosses(volume.volume, up),
-      up.length - neededBricks(volume.volume, false),
-    );
-    const risk = spares > 0 ? '' : '; a subvolume that loses one more goes offline';
+    const isNeeded = (next: ClusterBrick) =>
+      !accessWith(
+        volume.volume,
+        set.bricks,
+        up.filter((each) => each !== next),
+      ).canWrite;
+    const risk = up.some(isNeeded) ? '; a subvolume that loses one more goes offline' : '';
     return `have ${up.length} of ${set.bricks.length} bricks up${risk}`;
   });
   return [...byState].map(([words, alike]) => {

@@ -2,11 +2,13 @@
 // (execution/heal-rule.ts), or if a brick was wiped or added to a stopped volume.
 
 import { minuteMs } from '../../../shared/lib/time.ts';
+import { estimateFiles } from '../../../shared/model/report/brick.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { followBricks, type MissingSince } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { toleratedLosses } from './brick-in-set.ts';
+import { describeCrashed } from './crashed-bricks.ts';
 
 /** The servers count up to a minute apart, and a small volume can double in that time. */
 export const unfilledLimitMs = 2 * minuteMs;
@@ -28,6 +30,18 @@ export function unfilledBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
 export function holdsUnderHalf(member: ClusterBrick, other: ClusterBrick): boolean {
   const { count = 0, wanted = 0 } = lastCounted(member, other);
   return 2 * count < wanted;
+}
+
+/** How much of the files of its set the brick has, from 0 to 1; null if unknown. */
+export function filledShare(member: ClusterBrick, set: readonly ClusterBrick[]): number | null {
+  const pending = Math.max(...set.map(({ seen }) => seen?.pendingHeals ?? 0));
+  const shares = set.flatMap((other) => {
+    const { count, wanted = 0 } = lastCounted(member, other);
+    if (other === member || count === undefined || wanted === 0) return [];
+    // A heal first creates the files of a directory empty. They are pending until their content has arrived.
+    return Math.max(0, Math.min(1, count / wanted) - pending / estimateFiles(other.seen?.held ?? []));
+  });
+  return shares.length === 0 ? null : Math.min(...shares);
 }
 
 /** Since when each brick of `cluster` has looked unfilled without a break. */
@@ -89,6 +103,21 @@ export function hasAllFiles(
 export function describeUnfilled(unfilled: readonly ClusterBrick[]): string | null {
   if (unfilled.length === 0) return null;
   return `most files are missing on ${listBricks(unfilled)} (to see why: mortar health)`;
+}
+
+/** The members of `set` that are unfilled, or whose rebuild has not ended. */
+export function incompleteBricks(set: readonly ClusterBrick[]): ClusterBrick[] {
+  const unfilled = unfilledBricks(set);
+  return set.filter((member) => member.isRebuilding || unfilled.includes(member));
+}
+
+/** Why some `bricks` of `set` are no copies even without pending heals, in one sentence; null if all may be. */
+export function whyUnproved(set: readonly ClusterBrick[], bricks = set): string | null {
+  const rebuilding = bricks.filter((member) => member.isRebuilding);
+  return (
+    describeUnfilled(unfilledBricks(set).filter((member) => bricks.includes(member))) ??
+    (rebuilding.length > 0 ? `${listBricks(rebuilding)} must be rebuilt first` : describeCrashed(bricks))
+  );
 }
 
 /** The last part that was counted on both: on the brick, and on `other`. */

@@ -24,7 +24,7 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyOtherRelease } from '../pool/one-release.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
-import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { incompleteBricks } from '../redundancy/unfilled-bricks.ts';
 
 export interface Turn extends ScrubbedSet {
   readonly volume: ClusterVolume;
@@ -127,7 +127,7 @@ function whySetWaits(
   const crashed = bricks.filter(hasCrashed);
   if (crashed.some(({ seen }) => !job.crashes.includes(seen?.crash?.id ?? '')))
     return `${listBricks(crashed)} must be healed after a crash`;
-  const unfilled = unfilledBricks(bricks);
+  const unfilled = incompleteBricks(bricks);
   if (unfilled.length > 0) return `${listBricks(unfilled)} must be filled by a heal`;
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
   const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;

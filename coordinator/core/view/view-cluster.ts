@@ -4,6 +4,7 @@ import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import { isUnderWay } from '../../../shared/model/plan/plan.ts';
 import { hasFailed, seen } from '../../../shared/model/report/section.ts';
+import { brickKey } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disks/disk-supply.ts';
@@ -12,6 +13,7 @@ import { promisesAmong } from '../cluster/space/share-promises.ts';
 import { isUseKnown } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
 import { findDead } from '../pool/mesh/find-gone.ts';
+import { plannedRebuilds } from '../redundancy/planned-rebuilds.ts';
 import { lastingUnfilled } from '../redundancy/unfilled-bricks.ts';
 import { ownersAmong } from './brick-places.ts';
 import { markCutOff } from './cut-off-bricks.ts';
@@ -36,7 +38,14 @@ export function viewCluster(state: State, now: number): Cluster {
   const dead = findDead(servers, now);
   const owners = ownersAmong(servers, dead);
   const unfilled = lastingUnfilled(state.unfilledSince ?? {}, now);
-  const reported = viewVolumes(servers, owners, { now, missingSince: state.missingSince, unfilled });
+  const planned = plannedRebuilds(state, now).map(({ volumeId, brick }) => brickKey(volumeId, brick));
+  const rebuilding = [...planned, ...Object.keys(state.rebuildingSince ?? {})];
+  const reported = viewVolumes(servers, owners, {
+    now,
+    missingSince: state.missingSince,
+    unfilled,
+    rebuilding,
+  });
   const volumes = markCutOff(reported, { servers, now });
   let slots: Cluster['slots'] | undefined;
   let unknown: Cluster['serversWithUnknownSlots'] | undefined;

@@ -40,13 +40,14 @@ export function viewVolumes(
 function markUnfilled(
   { id }: Volume,
   bricks: readonly ClusterBrick[],
-  { unfilled = [] }: PoolCondition,
+  { unfilled = [], rebuilding = [] }: PoolCondition,
 ): readonly ClusterBrick[] {
-  if (!unfilled.some((key) => key.startsWith(id))) return bricks;
-  const keys = new Set(unfilled);
-  return bricks.map((member) =>
-    keys.has(brickKey(id, member.brick)) ? { ...member, staysUnfilled: true } : member,
-  );
+  if (![unfilled, rebuilding].some((keys) => keys.some((key) => key.startsWith(id)))) return bricks;
+  return bricks.map((member) => ({
+    ...member,
+    ...(unfilled.includes(brickKey(id, member.brick)) && { staysUnfilled: true }),
+    ...(rebuilding.includes(brickKey(id, member.brick)) && { isRebuilding: true }),
+  }));
 }
 
 function viewVolume(

@@ -8,7 +8,7 @@ import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
 import { ticketLifeMs } from '../../../../shared/model/plan/order.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import { estimateFiles, lingeringMs } from '../../../../shared/model/report/brick.ts';
+import { lingeringMs } from '../../../../shared/model/report/brick.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import {
   brickSpec,
@@ -23,7 +23,7 @@ import { unhealed } from '../../gates/heal-backlog.ts';
 import { withoutDeadEnds } from '../../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../../redundancy/brick-in-set.ts';
 import { whyHealingOff } from '../../redundancy/heal-daemons.ts';
-import { holdsUnderHalf, lastCounted } from '../../redundancy/unfilled-bricks.ts';
+import { filledShare, holdsUnderHalf, lastCounted } from '../../redundancy/unfilled-bricks.ts';
 import { observeFullDisk } from '../full-heal-disk.ts';
 import { latestPossibleEnd } from '../latest-possible-end.ts';
 import {
@@ -199,16 +199,9 @@ function holdsLess(member: ClusterBrick, other: ClusterBrick): boolean {
 function workDone(step: Heal, cluster: Cluster): WorkDone | null {
   const set = findSet(step, cluster);
   if (set === undefined) return null;
-  const { member, others, bricks } = set;
-  const counts = bricks.map(({ seen }) => seen?.pendingHeals ?? null);
+  const counts = set.bricks.map(({ seen }) => seen?.pendingHeals ?? null);
   const pending = counts.includes(null) ? null : Math.max(...counts.map((count) => count ?? 0));
-  const shares = others.flatMap((other) => {
-    const { count, wanted = 0 } = lastCounted(member, other);
-    if (count === undefined || wanted === 0) return [];
-    // A heal first creates the files of a directory empty. They are pending until their content has arrived.
-    return Math.max(0, Math.min(1, count / wanted) - (pending ?? 0) / estimateFiles(other.seen?.held ?? []));
-  });
-  return { files: null, bytes: null, pending, share: shares.length === 0 ? null : Math.min(...shares) };
+  return { files: null, bytes: null, pending, share: filledShare(set.member, set.bricks) };
 }
 
 /**

@@ -4,6 +4,7 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { describeEntry } from '../../../../shared/model/report/heal-entries.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
+import { isUnavailable } from '../../cluster/brick-port.ts';
 import {
   brickSpec,
   bricksOf,
@@ -14,6 +15,7 @@ import {
 import { belongsOnRoot } from '../../cluster/space/root-reserve.ts';
 import type { State } from '../../cluster/state.ts';
 import { listBricks, listed, subvolumeSubject } from '../../cluster/wording.ts';
+import { accessWith, countCopies, describeCopies } from '../../gates/count-copies.ts';
 import { describeUnknownBacklog, healBacklog } from '../../gates/heal-backlog.ts';
 import { whyUnsupported } from '../../gates/unsupported-volume.ts';
 import { neededServers, needsServerQuorum } from '../../pool/server-quorum.ts';
@@ -30,7 +32,6 @@ import { neededBricks } from '../../redundancy/needed-bricks.ts';
 import { hasAllFiles, unevenSets, unfilledBricks } from '../../redundancy/unfilled-bricks.ts';
 import { describeCrash } from '../crashed-processes.ts';
 import { makeFinding } from '../make-finding.ts';
-import { quorumOfSet } from '../volume-condition.ts';
 import { hasAdvancingPlan, newlyHealing } from './plan-findings.ts';
 
 export function redundancyFindings(state: State, cluster: Cluster): Finding[] {
@@ -50,6 +51,7 @@ export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
   if (volume.status !== 'started') return [];
   return [
     ...findDown(volume, subvolume),
+    ...findRebuild(volume, subvolume),
     ...findTogether(volume, subvolume),
     ...findUnknownHeals(volume, subvolume),
     ...findFullArbiter(volume, subvolume),
@@ -57,13 +59,23 @@ export function setFindings(volume: Volume, subvolume: Subvolume): Finding[] {
 }
 
 function findDown(volume: Volume, { index, bricks }: Subvolume): Finding[] {
-  const { down, needed, isLost } = quorumOfSet(volume, bricks);
-  if (!isLost) return [];
-  const rule = bricks.length === 1 ? '' : `, but ${needed} of its ${bricks.length} bricks must be up`;
+  if (!bricks.some(isUnavailable)) return [];
+  const { down, needed, total, canWrite } = countCopies(volume, bricks);
+  if (canWrite) return [];
   const state = down.some(({ isUp }) => isUp !== false) ? 'not responding' : 'down';
-  const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${rule}`;
+  const as = total - down.length >= needed ? 'only-copy' : undefined;
+  const rule = as ? ', and the other bricks lack files' : `, but ${needed} of its ${total} bricks must be up`;
+  const why = `${listBricks(down)} ${down.length === 1 ? 'is' : 'are'} ${state}${total === 1 ? '' : rule}`;
   const sentence = `subvolume ${index + 1} of ${volume.name} is offline: ${why}`;
-  return [makeFinding('subvolume-down', subvolumeSubject(volume, index), sentence)];
+  return [makeFinding('subvolume-down', subvolumeSubject(volume, index), sentence, { as })];
+}
+
+function findRebuild(volume: Volume, { index, bricks }: Subvolume): Finding[] {
+  if (!bricks.some(({ isRebuilding }) => isRebuilding)) return [];
+  const sentence = `subvolume ${index + 1} of ${volume.name} has ${describeCopies(countCopies(volume, bricks))}`;
+  return [
+    makeFinding('subvolume-rebuilding', subvolumeSubject(volume, index), sentence, { VOLUME: volume.name }),
+  ];
 }
 
 /** The space of an arbiter is not part of the space of its volume, so no other finding shows this. */
@@ -82,7 +94,11 @@ function findTogether(volume: Volume, { index, bricks }: Subvolume): Finding[] {
   const worst = [...byServer.values()].find(
     (members) =>
       members.length > 1 &&
-      bricks.length - members.length < neededBricks(volume, !members.some((member) => member === bricks[0])),
+      !accessWith(
+        volume,
+        bricks,
+        bricks.filter((each) => !members.includes(each)),
+      ).canWrite,
   );
   if (worst === undefined) return [];
   const sentence = `subvolume ${index + 1} of ${volume.name} depends on one server, which holds ${listBricks(worst)}`;

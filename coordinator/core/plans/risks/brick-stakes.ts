@@ -28,7 +28,10 @@ export function replacementStakes(
   const subject = brickSpec(step.old);
   const leaving = pending.flatMap((each) => (each.kind === 'replace-brick' ? each.old : []));
   const survivors = found.others
-    .filter(({ brick, isUp }) => isUp === true && !brick.isArbiter && !includesBrick(leaving, brick))
+    .filter(
+      ({ brick, isUp, isRebuilding }) =>
+        isUp === true && !isRebuilding && !brick.isArbiter && !includesBrick(leaving, brick),
+    )
     .map(({ brick }) => brickSpec(brick));
   const losses = [
     ...lossOfUnhealed(volume, found),

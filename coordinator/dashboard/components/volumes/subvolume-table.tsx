@@ -32,15 +32,20 @@ export function SubvolumeTable({ volume: { subvolumes, filledSubvolumes = [] } }
           ),
         },
         sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
-        { title: 'Bricks', cell: ({ bricks }) => <Bricks bricks={bricks} /> },
+        { title: 'Bricks', cell: (subvolume) => <Bricks {...subvolume} /> },
       ]}
     />
   );
 }
 
-function Bricks({ bricks }: { bricks: SubvolumeView['bricks'] }) {
+function Bricks({ bricks, copies }: SubvolumeView) {
   return (
     <ul class="bricks">
+      {copies !== null && copies.proved < bricks.length && (
+        <li>
+          <Badge tone={copies.canWrite ? 'warning' : 'critical'}>{copies.sentence}</Badge>
+        </li>
+      )}
       {bricks.map(({ host, path, server, isUp, isCutOff, isArbiter, pendingHeals }) => (
         <li key={`${host}:${path}`}>
           {server === null ? host : <a href={linkTo('servers', server)}>{host}</a>} <Path of={path} />{' '}

@@ -1,7 +1,15 @@
-// Findings about pending heals that waiting does not end.
+// Findings about rebuilds, and pending heals that waiting does not end.
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
 export const aboutHeals = {
+  'subvolume-rebuilding': {
+    severity: 'warning',
+    cause: 'A brick was replaced, added or wiped. It is no copy until GlusterFS has healed all files to it.',
+    remedy:
+      'Keep the other bricks of the subvolume up until this finding ends. If the progress stops, see which files wait.',
+    command: 'mortar volume heals VOLUME',
+    actions: ['show-heals'],
+  },
   'split-brain': {
     severity: 'critical',
     cause: 'Clients changed the same entries on different bricks while these could not reach each other.',

@@ -44,6 +44,13 @@ export const aboutVolumes = {
     cause: 'More bricks of the subvolume are down than its redundancy allows.',
     remedy:
       'Bring one of these bricks up first: start its server, mount its disk or start its process. Until then, files on that subvolume cannot be written, and some cannot be read.',
+    cases: {
+      'only-copy': {
+        cause: 'A brick failed before the others were healed from it.',
+        remedy:
+          'Bring the brick that is down up again: only it has the newest files. Do not replace it, or retire its server, while its disk can be read.',
+      },
+    },
   },
   'heals-waiting': {
     severity: 'warning',

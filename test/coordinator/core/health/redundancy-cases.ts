@@ -1,9 +1,12 @@
 // What each finding about the redundancy of a volume follows from.
 
+import { brickKey } from '../../../../coordinator/core/cluster/brick-up.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import {
   alikeServers,
   buildState,
+  morning,
   onServer,
   seenValue,
   type VolumeSpec,
@@ -181,6 +184,15 @@ export const redundancyCases: typeof findingCases = [
         'the brick gluster2:/bricks/b1/vol1-1 of vol1 lacks most files of its subvolume, and no heal is pending',
       ],
     ],
+  ],
+  [
+    'a brick that is being rebuilt',
+    () => {
+      const state = buildState(clusterWith());
+      const { volume } = viewCluster(state, morning).volumes[0]!;
+      return found({ ...state, rebuildingSince: { [brickKey(volume.id, volume.bricks[1]!)]: morning } });
+    },
+    [['subvolume-rebuilding', 'vol1/1', 'subvolume 1 of vol1 has 2 of 3 copies, rebuilding']],
   ],
   [
     'heals that wait',

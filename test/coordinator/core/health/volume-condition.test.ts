@@ -26,17 +26,17 @@ test.each<[string, () => string | null, string | null]>([
   [
     'a volume that lacks a copy',
     () => condition(copies, ['gluster2']),
-    'degraded: subvolume 1 has 2 of 3 bricks up',
+    'degraded: subvolume 1 has 2 of 3 copies',
   ],
   [
     'a volume without a quorum',
     () => condition(copies, ['gluster2', 'gluster3']),
-    'offline: subvolume 1 has 1 of 3 bricks up',
+    'offline: subvolume 1 has 1 of 3 copies',
   ],
   [
     'the worst of several subvolumes',
     () => condition({ kind: 'distribute', bricks }, ['gluster2']),
-    'offline: subvolume 2 has 0 of 1 bricks up',
+    'offline: subvolume 2 has 0 of 1 copies',
   ],
   [
     'a brick in an unknown state',
