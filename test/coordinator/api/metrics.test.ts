@@ -50,6 +50,7 @@ test.each([
   'mortar_slot_size_bytes{server="gluster1",path="/bricks/b1"} 107374182400',
   'mortar_brick_up{volume="vol1",server="gluster2",path="/bricks/b1/vol1"} 1',
   'mortar_subvolume_free_bytes{volume="vol1",subvolume="0"} 10737418240',
+  'mortar_subvolume_writable{volume="vol1",subvolume="0"} 1',
   'mortar_subvolume_info{volume="vol1",subvolume="0",number="1"} 1',
   'mortar_volume_size_bytes{volume="vol1"} 107374182400',
 ])('%s', (line) => {
