@@ -9,6 +9,7 @@ import type { JournalEntry } from '../store/store.ts';
 
 const occasions = {
   crash: 'after a crash',
+  heal: 'after a heal',
   recheck: 'to check its differences',
   request: 'on request',
   schedule: 'on schedule',

@@ -138,7 +138,7 @@ const rows = {
   'scrub-brick': {
     by: 'chore',
     what: 'Scrub',
-    when: 'Scheduled, or after crashes',
+    when: 'Scheduled, or after crashes and heals',
     rests: { unfinished: 30_000, failed: hourMs },
     stoppedBy: ['freeze'],
     harmless: 'Only reads',
@@ -178,6 +178,14 @@ const rows = {
     rests: '3 a day',
     stoppedBy: unlessAuto,
     harmless: 'Never stopped bricks',
+  },
+  'repair-heals': {
+    by: 'plan',
+    what: 'Rebuild fragments',
+    when: 'A heal left them wrong',
+    rests: { failed: dayMs },
+    stoppedBy: unlessOff,
+    harmless: 'Only if the others agree',
   },
   'renew-task': {
     by: 'plan',

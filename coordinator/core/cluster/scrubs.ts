@@ -47,6 +47,12 @@ export function differencesOf(state: Scrubs, volume: ClusterVolume): SetDifferen
   });
 }
 
+/** Whether the volume has differences, and all are wrong fragments that a heal has just written. The other bricks have these files whole. */
+export function areHealsWrong(state: Scrubs, { volume }: ClusterVolume): boolean {
+  const open = scrubsOf(state, volume).sets.flatMap(({ found }) => found ?? []);
+  return open.length > 0 && open.every(({ healed }) => healed !== undefined);
+}
+
 export function scrubbedSets(state: Scrubs, volume: ClusterVolume): ScrubbedSet[] {
   const { sets } = scrubsOf(state, volume.volume);
   return volume.subvolumes.flatMap((subvolume) => {

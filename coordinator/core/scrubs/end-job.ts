@@ -1,7 +1,7 @@
 // Ends the scrub of a subvolume when its bricks report a result or keep failing, and draws the conclusions that are stored.
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
-import type { ScrubResult } from '../../../shared/model/report/scrub.ts';
+import type { Difference, ScrubResult } from '../../../shared/model/report/scrub.ts';
 import {
   type Found,
   type ScrubJob,
@@ -62,7 +62,7 @@ export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores):
 function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: number): SetScrubs {
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
-  const found = foundAfter(set.found, job, reported);
+  const found = withHealed(foundAfter(set.found, job, reported), set, job, reported);
   if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
@@ -71,6 +71,25 @@ function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: n
     contentAt: job.readsContent && job.since === null ? at : set.proved.contentAt,
   };
   return { ...set, job: null, last, found, proved };
+}
+
+/** The next batch of differences stays certain only while repairs reduce their number. */
+function withHealed(
+  found: Found | null,
+  before: SetScrubs,
+  job: ScrubJob,
+  result: ScrubResult,
+): Found | null {
+  if (found === null) return null;
+  const { healed: _, ...rest } = found;
+  const hasShrunk = job.leastRound > 1 && found.count < (before.found?.count ?? 0);
+  const healed = job.reason === 'heal' ? before.owed?.healed : hasShrunk ? before.found?.healed : undefined;
+  const isCertain = ({ aspects, outliers, copies }: Difference): boolean =>
+    !aspects.includes('gfid') &&
+    copies.every((copy) => copy?.type === 'file') &&
+    outliers.length > 0 &&
+    outliers.every((at) => healed?.includes(at));
+  return healed && result.differing > 0 && result.differences.every(isCertain) ? { ...rest, healed } : rest;
 }
 
 function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): Found | null {

@@ -1,4 +1,4 @@
-// One activation of all scrubs: it stores results, and begins those that a crash, a repair or the schedule asks for.
+// One activation of all scrubs: it stores results, and begins those that a crash, a heal, a repair or the schedule asks for.
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { ScrubTimes, SetScrubs, VolumeScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../cluster/cluster.ts';
@@ -9,6 +9,7 @@ import { isAnyGlusterdOnline, whyVolumesUnknown } from '../cluster/unknown-volum
 import { type CrashedSet, crashedSets } from '../redundancy/crashed-bricks.ts';
 import { advanceJob } from './end-job.ts';
 import { beforeHeal, crashIdsOf, hasAll, nextJob } from './next-job.ts';
+import { missingWrites, owedJob, withOwedScrub } from './owed-scrub.ts';
 import { scheduleScrub } from './request-scrub.ts';
 import { nextScrub } from './schedule-scrubs.ts';
 import { scrubTurns, whyNoScrub } from './scrub-turns.ts';
@@ -19,7 +20,10 @@ export function followScrubs(state: State, cluster: Cluster): VolumeScrubs[] {
   const changed = cluster.volumes.flatMap((volume) => {
     const stored = state.scrubs?.get(volume.volume.id);
     const crashed = crashes.get(volume) ?? [];
-    const isOpen = crashed.length > 0 || stored?.sets.some(({ job, found }) => job ?? found);
+    const isOpen =
+      crashed.length > 0 ||
+      stored?.sets.some(({ job, found, owed }) => job ?? found ?? owed) ||
+      volume.subvolumes.some((set) => missingWrites(volume, set).length > 0);
     const followed = isOpen ? followVolume(state, cluster, volume, crashed) : stored;
     const record = (crashed.length === 0 && scheduled(state, volume, followed, cluster.now)) || followed;
     return record === undefined || record === stored ? [] : record;
@@ -44,8 +48,11 @@ function followVolume(
     const turn = scrubTurns(state, cluster).find((each) => each.subvolume === subvolume);
     const advanced = advanceJob(before, subvolume, { chores: state.chores, now, turn });
     const set = withBlindSpot(beforeHeal(advanced, crashed), crashed, now);
-    const job = canScrub ? nextJob(set, { subvolume, crashed, plans, now }) : set.job;
-    return job === set.job ? set : { ...set, job };
+    if (!canScrub) return set;
+    const occasion = { subvolume, crashed, plans, now };
+    const owing = withOwedScrub(set, volume, occasion);
+    const job = nextJob(owing, occasion) ?? owedJob(owing, occasion);
+    return job === owing.job ? owing : { ...owing, job };
   });
   if (sets.every((set, at) => set === record.sets[at]))
     return state.scrubs?.has(record.volumeId) ? record : undefined;

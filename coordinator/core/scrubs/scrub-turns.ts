@@ -36,7 +36,7 @@ export interface Turn extends ScrubbedSet {
 }
 
 /** How many bricks of a server may be read at once. The rate is limited for each. */
-const mostAtOnce = { crash: 4, recheck: 4, request: 4, schedule: 1 } as const;
+const mostAtOnce = { crash: 4, heal: 4, recheck: 4, request: 4, schedule: 1 } as const;
 /** Heals that never end may need a repair that waits for the proof after a crash. Their entries are not judged. */
 const healWaitMs = minuteMs;
 /** So many cause no load. Stuck ones must not prevent all scrubs. */

@@ -15,7 +15,7 @@ const Extent = Type.Object({ readsContent: Type.Boolean(), since: Nullable(Time)
 export type Extent = Static<typeof Extent>;
 
 /** The most urgent first. `recheck` looks again at what an earlier scrub has left open. */
-export const scrubReasons = ['crash', 'recheck', 'request', 'schedule'] as const;
+export const scrubReasons = ['crash', 'heal', 'recheck', 'request', 'schedule'] as const;
 
 const ScrubJob = Type.Object({
   ...Extent.properties,
@@ -62,6 +62,8 @@ const Found = Type.Object({
   isUntraced: Type.Boolean(),
   /** Some names that were not judged either, and are none of them. */
   others: Type.Array(Type.String()),
+  /** The positions of the bricks that were just healed. Set only if all reported differences are wrong fragments on them. */
+  healed: Type.Optional(Type.Array(Count)),
 });
 export type Found = Static<typeof Found>;
 
@@ -73,6 +75,14 @@ export type ScrubTimes = Static<typeof ScrubTimes>;
 const BlindSpot = Type.Object({ since: Time, until: Time, noticedAt: Time, crashes: Type.Array(CrashId) });
 export type BlindSpot = Static<typeof BlindSpot>;
 
+/** The check of a dispersed subvolume after a heal. `backAt` is missing while a brick still misses writes. */
+const OwedScrub = Type.Object({
+  since: Nullable(Time),
+  healed: Type.Array(Count),
+  backAt: Type.Optional(Time),
+});
+export type OwedScrub = Static<typeof OwedScrub>;
+
 const SetScrubs = Type.Object({
   /** As HOST:/PATH, in the order of the subvolume. */
   bricks: Type.Array(Type.String()),
@@ -80,6 +90,7 @@ const SetScrubs = Type.Object({
   last: Nullable(EndedJob),
   found: Nullable(Found),
   proved: ScrubTimes,
+  owed: Type.Optional(OwedScrub),
   /** Of the last crash without a survivor. */
   blindSpot: Type.Optional(BlindSpot),
   /** The crashes that an operator has ended without a proof. */

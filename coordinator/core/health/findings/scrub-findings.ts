@@ -4,9 +4,10 @@ import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import { type Cluster, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
 import { scrubsOf } from '../../cluster/scrubs.ts';
 import type { State } from '../../cluster/state.ts';
+import { subvolumeSubject } from '../../cluster/wording.ts';
 import { awaitsHeal, crashedSetsOf } from '../../redundancy/crashed-bricks.ts';
 import { judgeScrubs } from '../../scrubs/describe-scrub.ts';
-import { scrubTurns } from '../../scrubs/scrub-turns.ts';
+import { scrubTurns, whyNoScrub } from '../../scrubs/scrub-turns.ts';
 import { makeFinding } from '../make-finding.ts';
 
 const longPauseMs = dayMs;
@@ -16,7 +17,18 @@ export function scrubFindings(state: State, cluster: Cluster): Finding[] {
     const volume = volumeById(cluster, id);
     if (volume === undefined) return [];
     const found = findingOf(state, volume);
-    return found.length > 0 ? found : longPause(state, cluster, volume);
+    return found.length > 0 ? found : [...findUnchecked(state, volume), ...longPause(state, cluster, volume)];
+  });
+}
+
+function findUnchecked(state: State, whole: ClusterVolume): Finding[] {
+  const { volume } = whole;
+  const owing = scrubsOf(state, volume).sets.flatMap(({ owed }, at) =>
+    owed?.backAt === undefined ? [] : at,
+  );
+  return (whyNoScrub(whole) === null ? owing : []).map((at) => {
+    const sentence = `the healed fragments in subvolume ${at + 1} of ${volume.name} are not checked yet`;
+    return makeFinding('heal-unchecked', subvolumeSubject(volume, at), sentence, { VOLUME: volume.name });
   });
 }
 

@@ -1,10 +1,11 @@
-// What the repair of differing copies puts at stake. It follows from the steps alone, because the agents leave a copy that differs from them.
+// What the repair of differing copies puts at stake. It follows from the steps, because the agents leave a copy that differs from them.
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { CopyChange, LevelCopies } from '../../../../shared/model/plan/level-copies.ts';
 import { type Risk, riskOf } from '../../../../shared/model/plan/risk.ts';
 import type { Loss, Stake } from '../../../../shared/model/plan/stake.ts';
 import { brickSpec, bricksOf, volumeById } from '../../cluster/cluster.ts';
+import { areHealsWrong } from '../../cluster/scrubs.ts';
 import { listed } from '../../cluster/wording.ts';
 import { changesLost } from './copy-risks.ts';
 import type { StakeContext } from './step-harm.ts';
@@ -14,7 +15,7 @@ const unrestorable = 'its saved fragments cannot be restored';
 /** A `save` counts too, because a step of another brick overwrites its copies. */
 export function levelStakes(
   { server, path, volumeId, stage, changes }: LevelCopies,
-  { cluster }: StakeContext,
+  { cluster, state }: StakeContext,
 ): Stake[] {
   if (changes.length === 0) return [];
   const subject = `${server}:${path}`;
@@ -28,7 +29,10 @@ export function levelStakes(
     ...(stage === 'discard' ? changes.flatMap(lossOfCut) : []),
     ...lossOfRemains(changes, subject),
     ...changesLost(
-      replaced.filter((change) => lossOfCut(change).length === 0).map(shownPath),
+      // What a heal has written wrong is no change of a client.
+      volume && areHealsWrong(state, volume)
+        ? []
+        : replaced.filter((change) => lossOfCut(change).length === 0).map(shownPath),
       `the copies on ${subject}`,
       volume?.volume.kind === 'disperse' ? 'saved fragments cannot be restored' : undefined,
     ),

@@ -1,4 +1,5 @@
 // Findings about what a scrub has found.
+import { hourMs } from '../../../lib/time.ts';
 import { byRepair, type FindingKind } from './finding-kind.ts';
 
 export const aboutScrubs = {
@@ -24,6 +25,16 @@ export const aboutScrubs = {
         ...byRepair,
       },
     },
+  },
+  'heal-unchecked': {
+    severity: 'warning',
+    // It follows each reboot under writers.
+    quietMs: hourMs,
+    cause:
+      'A brick of a dispersed volume has missed writes. Its heal can leave wrong fragments without a mark.',
+    remedy:
+      'No action is required: Mortar scrubs what has changed, once the heal has ended. Keep all bricks of the subvolume up until then. To follow it: mortar volume scrub VOLUME --show.',
+    isAutomatic: true,
   },
   'scrub-incomplete': {
     severity: 'warning',

@@ -25,7 +25,8 @@ import { onVolumes, snapshotFrom } from '../../../support/clusters/volume-snapsh
 import { cluster, uneven } from '../../../support/plans/decided-growth.ts';
 import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts';
 import { bricksOn, healthy } from '../../../support/plans/replacement-cases.ts';
-import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
+import { fragment } from '../../../support/reports/differing-copies.ts';
+import { clusterWith, difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
 import { gluster } from '../../../support/reports/section-changes.ts';
 
 /** `spec` has the time, the policies and the memory of the coordinator. */
@@ -119,6 +120,23 @@ function compared(...differences: ReturnType<typeof difference>[]): Scene {
   }));
   const marked = crashed(markedOn('gluster1', ['gluster2']));
   return (spec) => ({ ...marked(spec), scrubs: withScrubs(before.scrubs, ofCrash) });
+}
+
+/** A scrub has found a short fragment on gluster3. `healed` is set if that is the work of a heal. */
+function withShortFragment(healed?: number[]): Scene {
+  const copies = [fragment(5000, '2'), fragment(5000, '2'), fragment(5000, '2', 512)];
+  const result = scrubResult({ differences: [difference('/a', { aspects: ['size'], copies })] });
+  return (spec) => {
+    const state = scrubbed(scene(clusterWith({ kind: 'disperse', redundancy: 1 }))(spec), { result });
+    const records = [...(state.scrubs?.values() ?? [])].map((record) => ({
+      ...record,
+      sets: record.sets.map((set) => ({
+        ...set,
+        found: set.found && { ...set.found, ...(healed && { healed }) },
+      })),
+    }));
+    return { ...state, scrubs: withScrubs(state.scrubs, records) };
+  };
 }
 
 function awaitingHeal(...changes: Change[]): Scene {
@@ -236,6 +254,11 @@ export const coordinatorTrials = {
         bricks('gluster2', { isUp: false, fatalSignal: 11 }),
       ),
     },
+  },
+  'repair-heals': {
+    step: 'level-copies',
+    due: withShortFragment([2]),
+    harmful: { 'a fragment that no heal has written': withShortFragment() },
   },
   'renew-task': { step: 'fix-layout', due: afterDeadDisk() },
   'restore-option': {

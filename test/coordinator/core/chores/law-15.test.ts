@@ -116,6 +116,7 @@ test('all code that starts a plan, or has a timer as root, is known to the table
     'decisions/restore-limit.ts': ['restore-option'],
     'decisions/decide-repairs.ts': ['replace-disk', 'renew-task'],
     'goals/repairs/access-repairs.ts': ['keep-access'],
+    'goals/repairs/differences/differing-copies-repair.ts': ['repair-heals'],
     // It only proposes.
     'goals/repairs/heal-after-crash.ts': [],
     'goals/repairs/repair.ts': [],

@@ -3,10 +3,18 @@
 import { counted } from '../../../../../shared/lib/counted.ts';
 import type { Difference } from '../../../../../shared/model/report/scrub.ts';
 import { isOptionOn } from '../../../../../shared/model/volume/volume.ts';
-import { brickSpec, bricksOf, type ClusterVolume, type Subvolume } from '../../../cluster/cluster.ts';
-import { differencesOf } from '../../../cluster/scrubs.ts';
+import { isAllowedBy } from '../../../chores/stops.ts';
+import {
+  brickSpec,
+  bricksOf,
+  type ClusterVolume,
+  type Subvolume,
+  volumeByName,
+} from '../../../cluster/cluster.ts';
+import { areHealsWrong, differencesOf } from '../../../cluster/scrubs.ts';
 import { listBricks, listed } from '../../../cluster/wording.ts';
 import { closedFileGates } from '../../../gates/file-repair-gates.ts';
+import { policyOf } from '../../../plans/policy-of.ts';
 import { awaitsHeal, crashedSetsOf, hasCrashed } from '../../../redundancy/crashed-bricks.ts';
 import { typedPath } from '../copy-parts.ts';
 import type { Draft, NoDraft, Repair } from '../repair.ts';
@@ -27,6 +35,12 @@ export const levelDifferences: Repair = {
   // Its last steps are the proof for its files. The scrub then finds the rest.
   isPartial: () => true,
   whyNotEnded: () => null,
+  unattended({ state, cluster, finding }) {
+    const volume = volumeByName(cluster, finding.subject);
+    if (volume === undefined || !areHealsWrong(state, volume) || crashedSetsOf(volume).length > 0)
+      return null;
+    return isAllowedBy('repair-heals', policyOf(state, volume.volume.name)) ? 'start' : null;
+  },
 };
 
 const mostOffers = 100;
