@@ -22,6 +22,8 @@ interface Access {
 
 export interface CopyCount extends Access, Readonly<Record<Standing, readonly ClusterBrick[]>> {
   readonly total: number;
+  /** Whether a brick is being rebuilt, even one that is not up. */
+  readonly isRebuilding: boolean;
   /** How much the emptiest brick that is being rebuilt has, from 0 to 1; null if unknown. */
   readonly rebuiltShare: number | null;
 }
@@ -32,12 +34,12 @@ export function countCopies(volume: Volume, set: readonly ClusterBrick[]): CopyC
   const { proved = [], down = [], unknown = [], rebuilding = [], crashed = [], behind = [] } = by;
   const up = set.filter((member) => !down.includes(member));
   const lacking = up.filter((member) => member.isRebuilding || hasOutdatedRoot(member, set));
-  const shares = set.flatMap((member) =>
-    member.isRebuilding || rebuilding.includes(member) ? (filledShare(member, set) ?? []) : [],
-  );
+  const rebuilt = set.filter((member) => member.isRebuilding || rebuilding.includes(member));
+  const shares = rebuilt.flatMap((member) => filledShare(member, set) ?? []);
   return {
     ...{ total: set.length, proved, down, unknown, rebuilding, crashed, behind },
     ...accessWith(volume, set, up, lacking),
+    isRebuilding: rebuilt.length > 0,
     rebuiltShare: shares.length === 0 ? null : Math.min(...shares),
   };
 }
@@ -78,8 +80,7 @@ function hasOutdatedRoot({ isUp, seen }: ClusterBrick, set: readonly ClusterBric
 
 /** `2 of 3 copies, rebuilding, 40%`. */
 export function describeCopies(count: CopyCount): string {
-  const { proved, total, rebuilding, crashed, behind, rebuiltShare } = count;
-  const isRebuilding = rebuilding.length > 0 || count.down.some((member) => member.isRebuilding);
+  const { proved, total, isRebuilding, crashed, behind, rebuiltShare } = count;
   return [
     `${proved.length} of ${total} copies`,
     ...(isRebuilding ? ['rebuilding'] : []),
