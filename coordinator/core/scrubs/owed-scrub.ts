@@ -1,6 +1,7 @@
 // A heal of a dispersed subvolume can leave wrong fragments without a mark (hazards/fragments-torn.ts). So a scrub is owed from the moment
 // that a brick misses writes, until one that began after its return has judged what was healed.
 import { backoffMs } from '../../../shared/lib/backoff.ts';
+import { isSameJson } from '../../../shared/lib/same-json.ts';
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { OwedScrub, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import { isUnavailable } from '../cluster/brick-port.ts';
@@ -36,7 +37,7 @@ export function withOwedScrub(
     const { since = Math.max(0, Math.floor(now - lateMs - minuteMs)) } = owed ?? {};
     const next = { since: missing.some((each) => each.isRebuilding) ? null : since, healed };
     const job = set.job?.reason === 'heal' ? null : set.job;
-    return JSON.stringify(next) === JSON.stringify(owed) ? set : { ...set, job, owed: next };
+    return isSameJson(next, owed) ? set : { ...set, job, owed: next };
   }
   if (owed === undefined) return set;
   if (owed.backAt !== undefined) return isPaid(set, owed) ? rest : set;

@@ -191,7 +191,7 @@ for (const distribution of distributions) {
 
     test('that a heal has left with a wrong fragment is scrubbed and repaired before health is OK', async () => {
       const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)];
-      const [name, path, list] = ['torn', '/bricks/b1/torn-1', '/root/torn.jsonl'];
+      const [name, path, list] = ['torn', '/bricks/b1/torn-1', '/opt/torn.jsonl'];
       const { mountPoint } = await makeVolume(mortar.lab.servers, {
         name,
         shape: 'disperse 2+1',
@@ -207,7 +207,7 @@ for (const distribution of distributions) {
       };
       await write(10 * mebibyte, 1e9);
       await second.sh(killBrick(name, second.name, path));
-      await first.sh(`head -c 1M /dev/urandom | tee /root/missed >${mountPoint}/missed`);
+      await first.sh(`head -c 1M /dev/urandom | tee /opt/missed >${mountPoint}/missed`);
       await mortar.until('the missed write to be seen', async () => {
         const { items } = await mortar.get(`/v1/bricks?volume=${name}`);
         return items[1].isUp === false && items[0].pendingHeals > 0;
@@ -238,7 +238,7 @@ for (const distribution of distributions) {
       expect(JSON.parse(await writing)).toMatchObject({ error: null });
       await first.sh(killBrick(name, first.name, path));
       await expectVerifiedOnNewMounts(mortar, name, list);
-      await expectIntact(() => first.sh(`cmp /root/missed ${mountPoint}/missed`));
+      await expectIntact(() => first.sh(`cmp /opt/missed ${mountPoint}/missed`));
     });
   });
 }

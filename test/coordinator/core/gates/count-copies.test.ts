@@ -81,12 +81,20 @@ describe.each([
     expect(alarmsOf(activate(pool, quiet))).toEqual([ofOldDisk]);
   });
 
-  test('keeps the other servers up, also when nothing but the plan shows the rebuild', () => {
+  test('keeps the other servers up, even if nothing but the plan shows the rebuild', () => {
     const pool = started(cluster);
     run(pool, 5, half);
     const view = viewCluster(stateOf(pool, quiet), pool.now);
     const first = view.servers[0]!;
     expect(closedOutageGates(view, first, setsOn(view, first)).join()).toContain('must be rebuilt first');
+  });
+
+  test('is no warning any more if its heal ends while the plan is paused', () => {
+    const pool = started(cluster);
+    const record = run(pool, 5, half);
+    pool.memory = { ...pool.memory, plans: new Map([[record.plan.id, { ...record, status: 'paused' }]]) };
+    run(pool, 3);
+    expect(alarmsOf(activate(pool, quiet)).join()).not.toContain('rebuilding');
   });
 
   test('hides a new brick that is down only just after an order', () => {
