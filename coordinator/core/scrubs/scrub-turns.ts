@@ -24,7 +24,7 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyOtherRelease } from '../pool/one-release.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
-import { unfilledBricks } from '../redundancy/unfilled-bricks.ts';
+import { incompleteBricks } from '../redundancy/unfilled-bricks.ts';
 
 export interface Turn extends ScrubbedSet {
   readonly volume: ClusterVolume;
@@ -36,7 +36,7 @@ export interface Turn extends ScrubbedSet {
 }
 
 /** How many bricks of a server may be read at once. The rate is limited for each. */
-const mostAtOnce = { crash: 4, recheck: 4, request: 4, schedule: 1 } as const;
+const mostAtOnce = { crash: 4, heal: 4, recheck: 4, request: 4, schedule: 1 } as const;
 /** Heals that never end may need a repair that waits for the proof after a crash. Their entries are not judged. */
 const healWaitMs = minuteMs;
 /** So many cause no load. Stuck ones must not prevent all scrubs. */
@@ -127,7 +127,7 @@ function whySetWaits(
   const crashed = bricks.filter(hasCrashed);
   if (crashed.some(({ seen }) => !job.crashes.includes(seen?.crash?.id ?? '')))
     return `${listBricks(crashed)} must be healed after a crash`;
-  const unfilled = unfilledBricks(bricks);
+  const unfilled = incompleteBricks(bricks);
   if (unfilled.length > 0) return `${listBricks(unfilled)} must be filled by a heal`;
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
   const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;
