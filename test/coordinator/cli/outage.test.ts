@@ -72,9 +72,7 @@ test('status has the volume that is offline before those that lack a copy', asyn
 
 test('a volume that lacks a copy is degraded', async () => {
   expect(await mortar('volumes')).toMatch(/^films +replicate .* 2\/3, degraded /m);
-  expect(await mortar('volumes', 'films')).toContain(
-    '\nstate: degraded (subvolume 1 has 2 of 3 copies)\n',
-  );
+  expect(await mortar('volumes', 'films')).toContain('\nstate: degraded (subvolume 1 has 2 of 3 copies)\n');
 });
 
 test('status names the freeze of a healthy cluster', async () => {

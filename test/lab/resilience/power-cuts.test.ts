@@ -196,7 +196,10 @@ for (const distribution of triedDistributions()) {
           expect((await command('scrub dispersed')).code).toBe(2);
           expect(await crashedVolumes(mortar)).toContain('dispersed');
           await inChangedDirectories('rm -r foreign foreign-file; gluster volume heal $volume');
-          await mortar.lab.server(4).sh(`getfattr -n trusted.ec.heal /mnt/dispersed/round-${round}/still`);
+          // It fails while the self-heal daemon has the lock.
+          await mortar.lab
+            .server(4)
+            .sh(`until getfattr -n trusted.ec.heal /mnt/dispersed/round-${round}/still; do sleep 1; done`);
           await mortar.until(
             'equal copies',
             async () => {
