@@ -131,8 +131,9 @@ function checkFstab({ sections }: Facts): Diagnosis | null {
   );
 }
 
-function checkFences({ fences }: Facts): Diagnosis {
-  if (fences.length === 0) return fine('no brick is kept down');
+function checkFences({ fences, identity }: Facts): Diagnosis | null {
+  if (fences.length === 0)
+    return 'value' in identity && identity.value === null ? null : fine('no brick is kept down');
   return ailing(
     'warning',
     `Mortar keeps these bricks down: ${fences.map(({ brick, fence }) => `${brick} (${fence})`).join(', ')}`,

@@ -12,7 +12,7 @@ export const CrashId = Type.String({ minLength: 1, maxLength: 64 });
 /** Times are ms since 1970 by the clock of its server. After several crashes, they are those of the first. */
 export const BrickCrash = Type.Object({
   id: CrashId,
-  /** Missing for a crash. misplaced: it has served in the place of another brick. */
+  /** Missing for a crash. misplaced: it has served with the files of another brick. */
   cause: Type.Optional(OneOf(['outdated', 'misplaced'] as const, otherwise('outdated'))),
   /** When the brick was last seen before it. */
   at: Time,

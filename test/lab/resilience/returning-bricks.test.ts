@@ -1,4 +1,4 @@
-// A brick returns after a crash, in an earlier state, or in the place of another. It must stay down until it is repaired, and whenever
+// A brick returns after a crash, in an earlier state, or on the disk of another. It must stay down until it is repaired, and whenever
 // health is OK, fresh mounts on two hosts must show the right files.
 import { afterAll, beforeAll, expect, onTestFailed, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
@@ -195,7 +195,7 @@ for (const distribution of triedDistributions()) {
       await expectRight();
     });
 
-    test('in the place of another, also with multiplexing', { timeout: 2 * limitMs }, async () => {
+    test('on the disk of another, also with multiplexing', { timeout: 2 * limitMs }, async () => {
       explainFailure();
       const bricks = ['b1', 'b2'].flatMap((slot) => [1, 2, 3].map((n) => `gluster${n}:/bricks/${slot}/wide`));
       await server(1).sh(`gluster --mode=script volume set all cluster.brick-multiplex on

@@ -8,11 +8,10 @@ import { withExisting } from '../../../brick/entries/open-entry.ts';
 import { type SaveEdges, saveAttributes, saveCopy } from '../../../brick/entries/save-copy.ts';
 import { textOf } from '../../../brick/entry.ts';
 import { asUuid, rootGfid } from '../../../brick/handles.ts';
+import { createFragmentDigester, type Digester } from '../../../brick/parity.ts';
 import { readAttributes } from '../../../brick/read-entry.ts';
 import { pathOnly, pinnedPath, statusAt, withDescriptor } from '../../../brick/system-calls.ts';
 import type { GraphBrick } from '../../../gluster/parse-client-graph.ts';
-import { asCopy, forNote } from '../../copies/executor/copy.ts';
-import { createFragmentDigester, type Digester } from '../../scrub/program/parity.ts';
 import { type Held, sharedAttributes } from './judge-copy.ts';
 
 export interface Peer {
@@ -115,11 +114,11 @@ export function syncAll(copies: readonly Open[]): void {
 /** Saves the entry at `path` of the brick, or only its owner, mode and attributes. `volumePath` is its name in the volume. */
 export function save(path: string, isWhole: boolean, work: Mending, volumePath = path): Promise<unknown> {
   const origin = { volumePath: textOf(volumePath), isArbiter: work.own.isArbiter };
-  return withExisting(work.root, textOf(path), (entry) =>
-    (isWhole ? saveCopy : saveAttributes)(forNote(asCopy(entry)), work.volume, { ...work, origin }).then(
-      () => null,
-    ),
-  );
+  return withExisting(work.root, textOf(path), async (entry) => {
+    const named = Object.entries(readAttributes(entry.descriptor, { attributes: /./, isWhole: true }));
+    const attributes = Object.fromEntries(named.map(([name, hex]) => [textOf(name), hex]));
+    return (isWhole ? saveCopy : saveAttributes)({ ...entry, attributes }, work.volume, { ...work, origin });
+  });
 }
 
 /** Two other copies outvote one that is too large to be saved. */

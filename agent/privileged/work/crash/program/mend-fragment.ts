@@ -6,9 +6,9 @@ import { attribute, clientAttributes, msOf, numberIn, timesIn } from '../../../b
 import { isFile } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { bookkeepingPaths } from '../../../brick/own-entries.ts';
+import { decode, fitTogether } from '../../../brick/parity.ts';
 import { setAttribute } from '../../../brick/system-calls.ts';
-import { setTimes, writeDirectory } from '../../hold/program/directory.ts';
-import { decode, fitTogether } from '../../scrub/program/parity.ts';
+import { setTimes, writeMetadata } from '../../../brick/write-entry.ts';
 import {
   blockBytes,
   digestOf,
@@ -76,11 +76,7 @@ async function saveReading(path: string, fragments: readonly Open[], work: Mendi
     writeFileSync(file, decode(parts, positions));
   }
   ftruncateSync(file, numberIn(attributes[attribute.fragmentSize]) ?? 0);
-  writeDirectory(
-    file,
-    { ...status, mode: status.mode & 0o7777, attributes: clientAttributes(attributes) },
-    {},
-  );
+  writeMetadata(file, { ...status, mode: status.mode & 0o7777, attributes: clientAttributes(attributes) });
   const times = timesIn(attributes);
   setTimes(file, times === null ? status.mtimeMs : msOf(times.mtime));
   await save(readingPath, true, work, path);

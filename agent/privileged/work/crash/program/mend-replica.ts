@@ -26,7 +26,7 @@ import {
   targetAt,
   withDescriptor,
 } from '../../../brick/system-calls.ts';
-import { setTimes, writeDirectory } from '../../hold/program/directory.ts';
+import { setTimes, writeMetadata } from '../../../brick/write-entry.ts';
 import {
   blockBytes,
   digestOf,
@@ -83,7 +83,7 @@ export async function mendReplica(
     syncAll(ofContent);
     overwrite(own, content);
   }
-  if (content !== undefined || metadata !== undefined) writeMetadata(own, metadata ?? own);
+  if (content !== undefined || metadata !== undefined) copyMetadata(own, metadata ?? own);
   // An arbiter misses the times of writes.
   const timed = sourcesOf(own, others, 'data', work.isCopy);
   const times = agreed(timed.map(({ attributes }) => timesIn(attributes)?.mtime));
@@ -112,7 +112,7 @@ export function copyLink(shownAt: string, directory: number, name: string, work:
   symlinkSync(bytesOf(target), handle);
   const descriptor = closing.adopt(openSync(handle, pathOnly | constants.O_NOFOLLOW), closeSync);
   setAttribute(descriptor, attribute.gfid, gfid);
-  writeMetadata({ descriptor }, source);
+  copyMetadata({ descriptor }, source);
   copyTimes({ descriptor }, source);
   linkSync(handle, bytesOf(`${pinnedPath(directory)}/${name}`));
 }
@@ -135,12 +135,12 @@ function overwrite(own: Open, source: Open): void {
 }
 
 /** A write and a change of the owner both drop capabilities, so all attributes are written again. */
-function writeMetadata(own: Pick<Open, 'descriptor'>, source: Open): void {
+function copyMetadata(own: Pick<Open, 'descriptor'>, source: Open): void {
   const { uid, gid, mode } = source.status;
   const present = commonAttributes({ attributes: readAttributes(own.descriptor, { attributes: /./ }) });
   const attributes = commonAttributes(source);
   for (const name of Object.keys(present)) if (!(name in attributes)) removeAttribute(own.descriptor, name);
-  writeDirectory(own.descriptor, { uid, gid, mode: mode & 0o7777, attributes }, {});
+  writeMetadata(own.descriptor, { uid, gid, mode: mode & 0o7777, attributes });
 }
 
 function copyTimes({ descriptor }: Pick<Open, 'descriptor'>, source: Open): void {

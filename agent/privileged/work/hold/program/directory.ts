@@ -1,33 +1,17 @@
 // Reads and writes what must be equal on all bricks of a directory. Paths have one letter for each byte.
-import { chmodSync, chownSync, closeSync, utimesSync } from 'node:fs';
-import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
+import { closeSync } from 'node:fs';
 import { attribute, isOfDirectoryCopy } from '../../../brick/attributes.ts';
 import { type Attributes, type Entry, isDirectory } from '../../../brick/entry.ts';
 import { isBookkeeping } from '../../../brick/own-entries.ts';
 import { readAttributes } from '../../../brick/read-entry.ts';
-import {
-  forListing,
-  listSome,
-  openAt,
-  pinnedPath,
-  removeAttribute,
-  setAttribute,
-  statusAt,
-  unlessGone,
-} from '../../../brick/system-calls.ts';
+import { forListing, listSome, openAt, statusAt, unlessGone } from '../../../brick/system-calls.ts';
+import { type Metadata, writeMetadata } from '../../../brick/write-entry.ts';
 
-export interface Permissions {
-  readonly uid: number;
-  readonly gid: number;
-  readonly mode: number;
-}
-
-export interface Directory extends Permissions {
+export interface Directory extends Metadata {
   /** Relative to the brick, whose root is ".". */
   readonly path: string;
   readonly gfid: string;
   readonly mtimeMs: number;
-  readonly attributes: Attributes;
 }
 
 /** PATH_MAX. GlusterFS cannot reach a directory with a longer path. */
@@ -45,33 +29,9 @@ function copiedOf(attributes: Attributes): Attributes {
   return Object.fromEntries(Object.entries(attributes).filter(([name]) => isOfDirectoryCopy(name)));
 }
 
-/** Gives the directory with the descriptor `file` the wanted owner, mode and attributes. It also removes the ACLs that `mkdir` passes on. */
-export function writeDirectory(
-  file: number,
-  { uid, gid, mode, attributes }: Permissions & Pick<Directory, 'attributes'>,
-  present = copiedOf(readAttributes(file, wholeDirectory)),
-): void {
-  const status = statusAt(file, '');
-  if (status.uid !== uid || status.gid !== gid) chownSync(pinnedPath(file), uid, gid);
-  for (const name of Object.keys(present)) if (!(name in attributes)) removeAttribute(file, name);
-  for (const [name, hex] of Object.entries(attributes))
-    if (present[name] !== hex) setIfItFits(file, name, hex);
-  // An ACL changes the mode.
-  if ((statusAt(file, '').mode & 0o7777) !== mode) chmodSync(pinnedPath(file), mode);
-}
-
-/** A slot with less room for attributes is only used if an operator has allowed it. */
-function setIfItFits(file: number, name: string, hex: string): void {
-  try {
-    setAttribute(file, name, hex);
-  } catch (error) {
-    if (!name.startsWith('user.') || !['ENOSPC', 'E2BIG'].includes(systemCodeOf(error) ?? '')) throw error;
-  }
-}
-
-/** Without features.ctime, clients see the latest time of all bricks. */
-export function setTimes(file: number, mtimeMs: number): void {
-  utimesSync(pinnedPath(file), mtimeMs / 1_000, mtimeMs / 1_000);
+/** It also removes the ACLs that `mkdir` passes on. */
+export function writeDirectory(file: number, wanted: Metadata): void {
+  writeMetadata(file, wanted, copiedOf(readAttributes(file, wholeDirectory)));
 }
 
 /** The paths of the subdirectories, without those that each brick has for itself. It reads no inodes of files. */

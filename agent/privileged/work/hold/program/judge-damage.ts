@@ -1,7 +1,7 @@
 // Tells the damage of an add-brick without a hold from a client's change. PURE. GlusterFS creates each directory on the new bricks at its
 // first lookup, and then sets its owner and mode. A second lookup in between writes wrong values to all bricks: root:root and mode 000 if
 // the directory has no mark, and otherwise the mode of the unfinished copy, and its owner and group if their numbers are higher.
-import type { Permissions } from './directory.ts';
+import type { Permissions } from '../../../brick/write-entry.ts';
 
 export interface Seen extends Permissions {
   /** The times that GlusterFS keeps, which clients change and the damage does not. They are equal after a change of an entry. */

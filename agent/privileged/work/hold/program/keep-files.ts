@@ -31,11 +31,12 @@ import {
   withDescriptor,
 } from '../../../brick/system-calls.ts';
 import { openTree } from '../../../brick/tree.ts';
+import { setTimes, writeMetadata } from '../../../brick/write-entry.ts';
 import type { RunningBrick } from '../../../gluster/state-dump.ts';
 import { isReplacedAndWritten, listNameless, type NamelessFile } from '../../../host/open-files.ts';
 import type { StateFile } from '../../../host/state-file.ts';
 import type { Kept } from '../files.ts';
-import { setTimes, wholeDirectory, writeDirectory } from './directory.ts';
+import { wholeDirectory } from './directory.ts';
 import { poll } from './pool.ts';
 
 /** A client opens a file again in the background, a moment after it has closed the old descriptor. */
@@ -212,7 +213,7 @@ function copy(original: number, handle: string, mostBytes: number): void {
     );
     withDescriptor(unfinished, pathOnly, (file) => {
       const attributes = readAttributes(original, wholeDirectory);
-      writeDirectory(file, { ...status, mode: status.mode & 0o7777, attributes }, {});
+      writeMetadata(file, { ...status, mode: status.mode & 0o7777, attributes });
       setTimes(file, status.mtimeMs);
     });
     linkSync(unfinished, handle);

@@ -7,10 +7,11 @@ import { attribute, clientAttributes, msOf, timesIn } from '../../../brick/attri
 import { type Attributes, type Entry, isDirectory, textOf } from '../../../brick/entry.ts';
 import { attributeOf, setAttribute, statusAt } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
+import { type Permissions, writeMetadata } from '../../../brick/write-entry.ts';
 import { requestChange } from '../../../gluster/gluster-cli.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
 import { withMounts, withoutQuorum } from '../../../mount/fresh-mounts.ts';
-import { listSubdirectories, type Permissions, wholeDirectory, writeDirectory } from './directory.ts';
+import { listSubdirectories, wholeDirectory } from './directory.ts';
 import { isDamaged, isReset, type Seen } from './judge-damage.ts';
 import { graphOf, type Pool } from './pool.ts';
 
@@ -92,7 +93,7 @@ function restoreOne(path: string, views: Views, request: Pool['request'], lost: 
     // This lookup creates it.
     whole.at(path, {}, (_, everywhere) => {
       const now = seenOnMount(statusAt(file, ''), recorded);
-      if (isDamaged(wanted, now, parent)) writeDirectory(everywhere, { ...wanted, attributes: {} }, {});
+      if (isDamaged(wanted, now, parent)) writeMetadata(everywhere, { ...wanted, attributes: {} });
     });
     return { gfid, children: listSubdirectories(path, file) };
   });
@@ -109,7 +110,7 @@ function copyPermissions(path: string, gfid: string | null, views: Views, isDisp
   for (const tree of views.added)
     tree.at(path, onMount, (copy, file) => {
       if (attributeOf(file, attribute.gfidOnMount) !== gfid) return;
-      writeDirectory(file, wanted, { ...clientAttributes(copy.attributes), ...unknownAcls });
+      writeMetadata(file, wanted, { ...clientAttributes(copy.attributes), ...unknownAcls });
       // Reading this heals a brick that alone lacks subdirectories.
       if (isDispersed) attributeOf(file, attribute.fragmentHeal);
     });

@@ -27,13 +27,13 @@ import {
   withDescriptor,
 } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
+import { setTimes } from '../../../brick/write-entry.ts';
 import {
   type Directory,
   directoryOf,
   lastNameOf,
   listSubdirectories,
   parentOf,
-  setTimes,
   wholeDirectory,
   withoutMark,
   writeDirectory,

@@ -1,6 +1,6 @@
 // Says how the copies of one name differ, and which of them are outvoted. PURE.
 import { type Aspect, aspects, type ScrubCopy } from '../../../../../shared/model/report/scrub.ts';
-import { fitTogether } from './parity.ts';
+import { fitTogether } from '../../../brick/parity.ts';
 
 export interface Shape {
   readonly hasArbiter: boolean;

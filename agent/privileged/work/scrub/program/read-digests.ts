@@ -2,9 +2,9 @@
 import { createHash, hash } from 'node:crypto';
 import { readSync } from 'node:fs';
 import type { Entry } from '../../../brick/entry.ts';
+import { createFragmentDigester, type Digester } from '../../../brick/parity.ts';
 import { withContent } from '../../../brick/read-entry.ts';
 import type { Look, Wanted } from './judge-name.ts';
-import { createFragmentDigester, type Digester } from './parity.ts';
 
 export interface Reading {
   readonly isFragment: boolean;
