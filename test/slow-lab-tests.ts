@@ -90,7 +90,7 @@ export const slowLabTests = {
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],
     ['lab/remedies/whole-files', 460, 'turn', 'work/copies/ work/heals/ split-brain copy-parts'],
     ['lab/repairs/locks', 330, 'turn', 'work/locks/ endangered-locks lock-inquiries'],
-    ['lab/repairs/replace-brick', 420, 'gate', 'replace-brick replacement heal-rule volumes/heal.ts trial-mount count-copies rebuilds scrubs/owed-scrub'],
+    ['lab/repairs/replace-brick', 510, 'gate', 'replace-brick replacement heal-rule volumes/heal.ts trial-mount count-copies rebuilds scrubs/owed-scrub'],
     ['lab/repairs/retire', 362, 'turn', 'retire detach-'],
     ['lab/repairs/root-bricks', 300, 'turn', 'root-brick root-reserve check-root'],
     ['lab/resilience/endurance', 600, 'turn', 'privileged/orders/ retry-and-timeout advance- privileged/gluster/ volume-reports machinery/endurance/'],
