@@ -1,4 +1,4 @@
-// The real coordinator and agents settle power cuts that the coordinator has not seen.
+// The real coordinator and agents settle power cuts that the coordinator has not seen. Simulated bricks have no fences.
 import { expect, test } from 'vitest';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
@@ -34,10 +34,7 @@ const crashIn = (to: Coordination) => to.current().findings.find(({ code }) => c
 const isAllKnown = (to: Coordination): boolean =>
   to.current().cluster.servers.filter(({ isFresh, bricks }) => isFresh && bricks[0]?.isUp).length === 3;
 
-test.each([
-  [['g2'], /Mortar heals/],
-  [servers, /compar/],
-])('a power cut of %j is a finding until it is settled', async (names, remedy) => {
+test.each([[['g2']], [servers]])('a power cut of %j is a finding until it is settled', async (names) => {
   const { world, cluster, pass, until } = createScriptedWorld(scenario, 'crashes', () => {});
   void world.setUp();
   await pass(20_000);
@@ -50,7 +47,7 @@ test.each([
   for (const restore of restores) restore();
   await pass(60_000);
   cluster.coordinator.start();
-  await until('finding', (to) => remedy.test(crashIn(to)?.remedy ?? ''));
+  await until('finding', (to) => /compar/.test(crashIn(to)?.remedy ?? ''), 20);
   await until('end of the finding', (to) => isAllKnown(to) && crashIn(to) === undefined);
   const { findings } = cluster.api()!.coordination.current();
   cluster.close();

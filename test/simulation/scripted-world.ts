@@ -30,11 +30,11 @@ export function createScriptedWorld(
     const until = scheduler.now() + ms;
     while (await scheduler.step(until));
   };
-  const until = async (what: string, isSo: (coordination: Coordination) => boolean) => {
-    for (let second = 0; second < 1800; second += 1) {
+  const until = async (what: string, isSo: (coordination: Coordination) => boolean, stepMs = 1000) => {
+    for (let ms = 0; ms < 1_800_000; ms += stepMs) {
       const running = cluster.api();
       if (running !== null && isSo(running.coordination)) return;
-      await pass(1000);
+      await pass(stepMs);
     }
     throw new Error(`no ${what}: ${history.lastLines().join('\n')}`);
   };

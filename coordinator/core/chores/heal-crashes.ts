@@ -52,8 +52,11 @@ export function mayHeal(state: State, set: CrashedSet): boolean {
 /** Why the heal needs an approval in every mode, in one sentence; null if it does not. */
 export function whyOnlyProposed(state: State, crashed: CrashedSet): string | null {
   const { volume, set, doubt } = crashed;
-  // The brick then starts as it is.
-  if (crashed.survivors.length === 0) return null;
+  // The brick then starts as it is, and is no worse than the others.
+  if (crashed.survivors.length === 0)
+    return crashed.crashed.some(({ crash }) => crash.cause !== undefined)
+      ? `${doubt}, so it would start unrepaired, and clients could read its old files`
+      : null;
   if (doubt !== null) return doubt;
   const { kind, redundancyCount } = volume.volume;
   if (kind === 'disperse' ? redundancyCount > 1 : set.bricks.length > 3)

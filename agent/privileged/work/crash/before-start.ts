@@ -9,6 +9,7 @@ import { systemClock } from '../../../../shared/runtime/clock.ts';
 import { systemFilesystem as filesystem } from '../../../../shared/runtime/filesystem.ts';
 import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
+import { handleOf, rootGfid } from '../../brick/handles.ts';
 import { findBrickProcess } from '../../gluster/gluster-processes.ts';
 import {
   hasMultiplexing,
@@ -94,9 +95,12 @@ async function prove(brick: OwnBrick, { bricks, marginMs, hasBooted }: Memory): 
       marginMs,
     });
   if (judge([])?.cause === 'misplaced') return putFence(path, 'misplaced', runCommand);
-  const crashedSince = lostSince(noted, marginMs);
+  // A backup from before its first stamp.
+  const isUnstamped =
+    noted?.generation !== undefined && !existsSync(stampFileOf(path)) && existsSync(handleOf(path, rootGfid));
+  const crashedSince = isUnstamped ? 0 : lostSince(noted, marginMs);
   const isKnown = crashedSince !== null || judge([]) !== null;
-  if (isKnown) await holdHeals(path, filesystem);
+  if (isKnown) await holdHeals(path, filesystem).catch(fail);
   // Only peers know that the whole server was put back to an earlier state.
   const mayBeBehind = hasBooted && stamp !== null && performance.now() < allPeersMs;
   const asks = volume.isStarted && (isKnown || mayBeBehind);
@@ -104,11 +108,13 @@ async function prove(brick: OwnBrick, { bricks, marginMs, hasBooted }: Memory): 
   const since = Math.min(crashedSince ?? Infinity, judge(rememberedBy(witnesses, placed))?.since ?? Infinity);
   if (since === Infinity) return;
   if (stamp !== null) await setField([stampFileOf(path)], 'unproved', since, runCommand).catch(fail);
-  if (!isKnown) await holdHeals(path, filesystem);
+  if (!isKnown) await holdHeals(path, filesystem).catch(fail);
   const set = placed.graph.bricks.filter(({ subvolume }) => subvolume === placed.own.subvolume);
-  const proved = witnesses.flatMap((each) => (each.stamp?.unprovedSince === undefined ? each.brick : []));
-  const isBrick = existsSync(`${path}/.glusterfs`);
-  if (isBrick && hasQuorum(set, proved, await quorumRuleOf(volume)))
+  const proved = witnesses.flatMap((each) =>
+    each.stamp !== null && each.stamp.unprovedSince === undefined ? each.brick : [],
+  );
+  const isRepairable = existsSync(`${path}/.glusterfs`) && volume.unsupported.length === 0;
+  if (isRepairable && hasQuorum(set, proved, await quorumRuleOf(volume)))
     await putFence(path, 'unproved', runCommand);
 }
 

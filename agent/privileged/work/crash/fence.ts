@@ -1,5 +1,6 @@
 // Puts up and lifts the fences of bricks (shared/model/report/fence.ts).
 import { MortarError } from '../../../../shared/lib/errors.ts';
+import { sha256Hex } from '../../../../shared/lib/hash.ts';
 import { type Fence, type Fenced, fencePointOf, sourceOf } from '../../../../shared/model/report/fence.ts';
 import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
@@ -7,9 +8,16 @@ import { runInUnit } from '../../host/run-in-unit.ts';
 
 /** Locked while a fence is lifted and its brick starts. */
 export const liftingLock = '/run/mortar-lifting';
-const liftScript = `exec 9>${liftingLock}; flock 9; umount "$1" || exit
+const liftScript = `exec 9>${liftingLock}; flock 9
+systemctl list-units --full --plain --no-legend 'mortar-task-*' | grep -F -- "$4" | cut -d ' ' -f 1 | xargs -r systemctl stop
+umount "$1" || exit
 for attempt in $(seq "$3"); do said=$(gluster --mode=script volume start "$2" force 2>&1) && exit; sleep 2; done
 [ "$3" = 0 ] || { echo "$said" >&2; false; }`;
+
+/** The description of the unit that repairs a brick, which must have ended before the brick starts. */
+export function describeRepair(brick: string): string {
+  return `Mortar: repairs the fenced brick ${sha256Hex(brick).slice(0, 16)}`;
+}
 
 export async function fenceOf(
   path: string,
@@ -28,7 +36,11 @@ export function putFence(brick: string, fence: Fence, runCommand: RunCommand): P
 
 /** With the name of a started volume, it also starts the brick, and with it all other stopped bricks that have no fence. */
 export function liftFence(brick: string, volume: string | null, runCommand: RunCommand): Promise<void> {
-  return onHost(liftScript, [fencePointOf(brick), volume ?? '', volume === null ? '0' : '5'], runCommand);
+  return onHost(
+    liftScript,
+    [fencePointOf(brick), volume ?? '', volume === null ? '0' : '5', describeRepair(brick)],
+    runCommand,
+  );
 }
 
 /** mortar-privileged may not mount, and glusterd must see the result. */

@@ -7,6 +7,7 @@ import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { listFences } from '../../../../shared/model/report/fence.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import { readStore } from '../../gluster/read-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import type { JobTools } from '../../jobs/job.ts';
 import type { WithRunner } from '../../jobs/runner.ts';
@@ -58,7 +59,10 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
   let [raisedAt, hasHook] = [-Infinity, false];
 
   async function doubt(brick: Brick, evidence: Evidence): Promise<void> {
-    const [found, crash] = [judgeStamp(evidence), crashes.of(brick)?.crash];
+    const { crash } = crashes.of(brick) ?? {};
+    // The reason for a fence may not have fitted into the stamp.
+    const isUnexplained = brick.fence === 'unproved' && crash === undefined;
+    const found = judgeStamp(evidence) ?? (isUnexplained ? ({ cause: 'outdated', since: 0 } as const) : null);
     // A crash also loses the last generations.
     if (found === null || (crash !== undefined && found.since >= crash.since - evidence.marginMs)) return;
     const at = clock.now();
@@ -153,8 +157,9 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
         ),
       );
       // The brick has left its volume, or the fence would keep a failed disk from being unmounted.
-      for (const { brick } of all.filter((each) => !own.includes(each)))
-        await liftFence(brick, null, runCommand).catch(warn);
+      const spare = all.filter((each) => !own.includes(each));
+      const isComplete = spare.length > 0 && (await readStore(edges, edges.storeDirectory)).unread.size === 0;
+      for (const { brick } of isComplete ? spare : []) await liftFence(brick, null, runCommand).catch(warn);
       const fenced = new Map(usable.map((brick, at) => [keyOf(brick), own[at]]));
       const marked = bricks.map((brick) => {
         const { fence } = fenced.get(keyOf(brick)) ?? {};
@@ -173,6 +178,7 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
     },
 
     async renew(brick) {
+      await visits.stop(keyOf(brick));
       const { own } = await findPlace(brick, edges);
       await writeStamp(brick.path, { ...brick, place: own.client }, runCommand);
     },

@@ -10,7 +10,7 @@ import type { HostEdges } from '../../host/host-edges.ts';
 import type { JobTools } from '../../jobs/job.ts';
 import type { WithRunner } from '../../jobs/runner.ts';
 import type { CrashWatch } from './crash-watch.ts';
-import { fenceOf, liftFence, putFence } from './fence.ts';
+import { describeRepair, fenceOf, liftFence, putFence } from './fence.ts';
 import { keyOf } from './follow-crashes.ts';
 
 type MendStep = StepOf<'mend-brick'>;
@@ -25,7 +25,7 @@ export interface Mendings {
 /** Between index heals. A file is only healed after its directory. */
 const healPausesMs = [5_000, 10_000, 20_000];
 /** Just below the longest timer of Node. */
-const limits = { timeoutMs: 24 * dayMs, unit: ['Description=Mortar: repairs a fenced brick'] };
+const timeoutMs = 24 * dayMs;
 
 export function createMendings(
   edges: HostEdges & WithRunner & { readonly gluster: Pick<GlusterCli, 'change'> },
@@ -43,6 +43,7 @@ export function createMendings(
     if (since !== null) {
       const isCopy = crashes.of(step)?.crash?.cause !== undefined;
       const input = { volume, volumeId, brick: path, since, isCopy, storeDirectory };
+      const limits = { timeoutMs, unit: [`Description=${describeRepair(path)}`] };
       edges.log.info({ path, ...(await runTask('mend-brick', input, limits)) }, 'repaired a fenced brick');
     }
     const { crash } = crashes.of(step) ?? {};

@@ -42,9 +42,15 @@ export function stampFileOf(brick: string): string {
   return join(brick, '.glusterfs/mortar/stamp');
 }
 
-/** Null if there is none, or if it cannot be read. */
-export async function readStamp(file: string, runCommand: RunCommand): Promise<Stamp | null> {
-  const [attributes = {}] = (await dumpAttributes([file], query, runCommand)).found.values();
+/** Null if there is none. Unless it `mustExist`, also if it cannot be read. */
+export async function readStamp(
+  file: string,
+  runCommand: RunCommand,
+  mustExist = false,
+): Promise<Stamp | null> {
+  const { found, isComplete } = await dumpAttributes([file], query, runCommand);
+  if (mustExist && !isComplete) throw failure(file, '');
+  const [attributes = {}] = found.values();
   const fields = new Map(
     Object.entries(attributes).map(([name, hex]) => [
       name.slice(prefix.length),
@@ -72,7 +78,7 @@ export async function readOwnStamp(
   const { code, stdout, stderr } = await runCommand({ file: 'stat', args, ...limits });
   if (/No such file or directory/.test(stderr)) return null;
   if (code !== 0) throw failure(path, stderr);
-  const stamp = await readStamp(stampFileOf(path), runCommand);
+  const stamp = await readStamp(stampFileOf(path), runCommand, true);
   return stamp?.volumeId === volumeId ? { ...stamp, presentBirth: stdout.trim() } : null;
 }
 

@@ -19,7 +19,7 @@ export interface Placed {
 
 export interface Witness {
   readonly brick: GraphBrick;
-  /** Null on a server without an agent. */
+  /** Null on a server without an agent, or if it cannot be read. */
   readonly stamp: Stamp | null;
 }
 

@@ -61,6 +61,7 @@ describe('a crash', () => {
     ['of an arbiter is repaired', 'arbiter', [fencedOn('gluster3')], ['mend-brick gluster3'], /No action/],
     ['of a fragment is repaired', 'disperse', [fencedOn('gluster1', { hadPendingHeals: true })], repair, /No action/],
     ['is not what an old copy is called', 'replica', [fencedOn('gluster1', { cause: 'outdated' })], repair, /in an earlier state/],
+    ['of the others lets no old copy start', 'arbiter', [fencedOn('gluster1', { cause: 'outdated' }), second], [], /old files.*mortar repair/],
     ['of a brick that serves is only compared', 'replica', [first], [], /serves unrepaired/],
     ['of two replicas is proposed', 'replica', [fenced, second], [], /more than one.*mortar repair/],
     ['of all bricks is not repaired', 'replica', [first, second, third], [], /compares/],

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { closeSync, constants, fsyncSync, lstatSync, openSync, readSync } from 'node:fs';
-import { errorCodeOf, MortarError, systemCodeOf } from '../../../../../shared/lib/errors.ts';
+import { describeError, MortarError, systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { anyOf, attribute, blameAttributes } from '../../../brick/attributes.ts';
 import { withExisting } from '../../../brick/entries/open-entry.ts';
 import { type SaveEdges, saveAttributes, saveCopy } from '../../../brick/entries/save-copy.ts';
@@ -124,6 +124,6 @@ export function save(path: string, isWhole: boolean, work: Mending, volumePath =
 /** Two other copies outvote one that is too large to be saved. */
 export function unlessOutvoted(votes: number): (error: unknown) => void {
   return (error) => {
-    if (votes < 2 || errorCodeOf(error) !== 'order-refused') throw error;
+    if (votes < 2 || !/: it has more than /.test(describeError(error))) throw error;
   };
 }

@@ -2,7 +2,6 @@
 // never tips a vote. What it leaves is found by the comparison that follows, which asks an operator.
 import {
   type Aspect,
-  attribute,
   blameAttribute,
   blamedAspects,
   clientAttributes,
@@ -31,10 +30,6 @@ export function commonAttributes({ attributes }: Pick<Held, 'attributes'>): Attr
 export function metadataOf(copy: Held): string {
   const { mode, uid, gid } = copy.status;
   return JSON.stringify([mode, uid, gid, commonAttributes(copy)]);
-}
-
-export function versionOf({ attributes }: Held): string {
-  return `${(attributes[attribute.fragmentVersion] ?? '').padStart(32, '0')} ${(attributes[attribute.fragmentSize] ?? '').padStart(16, '0')}`;
 }
 
 export function blames(accuser: Held, accused: Pick<Held, 'brick'>, aspect: Aspect): boolean {

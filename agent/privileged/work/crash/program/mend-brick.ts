@@ -44,7 +44,7 @@ export async function mendBrick(input: MendInput): Promise<Mending['counts']> {
   await using mounts = openMounts(runCommand);
   const mount = async (brick: Peer['brick'], options: readonly string[]): Promise<Peer> => {
     const source = { volfile: graph.path, part: brick.client };
-    const all = [asGluster, '--aux-gfid-mount', '--acl', ...options];
+    const all = [asGluster, '--aux-gfid-mount', '--acl', '--capability', ...options];
     return { brick, root: (await mounts.add({ source, options: all, lifeMs: 24 * dayMs })).root };
   };
   const dataBricks = stored?.isDispersed ? stored.shape.dataBricks : 0;

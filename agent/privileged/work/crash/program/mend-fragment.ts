@@ -2,7 +2,15 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, ftruncateSync, linkSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { attribute, clientAttributes, msOf, numberIn, timesIn } from '../../../brick/attributes.ts';
+import {
+  attribute,
+  clientAttributes,
+  fragmentCounters,
+  msOf,
+  numberAttribute,
+  numberIn,
+  timesIn,
+} from '../../../brick/attributes.ts';
 import { isFile } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { bookkeepingPaths } from '../../../brick/own-entries.ts';
@@ -19,7 +27,7 @@ import {
   syncAll,
   withContentOf,
 } from './copies.ts';
-import { mayBeLostWrite, metadataOf, versionOf } from './judge-copy.ts';
+import { mayBeLostWrite, metadataOf } from './judge-copy.ts';
 
 const readingPath = '.glusterfs/mortar/reading';
 
@@ -29,34 +37,57 @@ export function agreeingOf(others: readonly Open[], { dataBricks }: Mending): Op
 }
 
 function stateOf(copy: Open): string {
-  return `${versionOf(copy)} ${metadataOf(copy)} ${isFile(copy) && copy.status.size}`;
+  return `${contentStateOf(copy)} ${fragmentCounters(copy.attributes[attribute.fragmentVersion]).metadata} ${metadataOf(copy)}`;
 }
 
-/** Returns whether the fragment must be given up. Enough other fragments must agree, and they are synced. */
-export async function isFragmentLost(
+function contentStateOf(copy: Open): string {
+  const { attributes, status } = copy;
+  const { data } = fragmentCounters(attributes[attribute.fragmentVersion]);
+  return `${data} ${numberIn(attributes[attribute.fragmentSize]) ?? 0} ${isFile(copy) && status.size}`;
+}
+
+/** What GlusterFS must heal of a fragment. */
+export type Loss = 'all' | 'metadata' | null;
+
+/** Enough other fragments must agree. They are synced before the content of this one is given up. */
+export async function judgeFragment(
   path: string,
   own: Open,
   others: readonly Open[],
   work: Mending,
-): Promise<boolean> {
-  const { dataBricks, set } = work;
+): Promise<Loss> {
   const sources = agreeingOf(others, work);
   const [first] = sources;
-  const isAlike = first !== undefined && stateOf(first) === stateOf(own);
-  if (isAlike && !isFile(own)) return false;
+  work.counts.left += Number(first === undefined);
+  if (first === undefined) return null;
+  const isEqual = stateOf(first) === stateOf(own);
+  if (!isFile(own)) return isEqual ? null : 'all';
+  if (contentStateOf(first) === contentStateOf(own) && !(await isContentLost(path, own, sources, work)))
+    return isEqual ? null : 'metadata';
+  syncAll(sources);
+  return 'all';
+}
+
+/** For fragments with one version of the content. */
+async function isContentLost(
+  path: string,
+  own: Open,
+  sources: readonly Open[],
+  work: Mending,
+): Promise<boolean> {
+  const { dataBricks, set } = work;
   const positionOf = ({ brick }: Open): number => set.indexOf(brick);
   const digests: string[] = [];
-  for (const copy of isAlike ? [...sources, own] : []) digests[positionOf(copy)] = digestOf(copy, work);
+  for (const copy of [...sources, own]) digests[positionOf(copy)] = digestOf(copy, work);
   const fit = (copies: readonly Open[]): boolean => fitTogether(digests, copies.map(positionOf), dataBricks);
-  if (isAlike && fit([...sources, own])) return false;
-  if (first === undefined || (isAlike && !(fit(sources) && mayBeLostWrite(own, first, work.since)))) {
+  if (fit([...sources, own])) return false;
+  if (!fit(sources) || !sources.every((each) => mayBeLostWrite(own, each, work.since))) {
     work.counts.left += 1;
     return false;
   }
   // A rotten fragment of another brick looks the same, and nothing can outvote it. One that has only zeros was never written.
-  if (isAlike && sources.length === dataBricks && /[^0]/.test(digests[positionOf(own)] ?? ''))
+  if (sources.length === dataBricks && /[^0]/.test(digests[positionOf(own)] ?? ''))
     for (const at of sources.keys()) await saveReading(path, sources.with(at, own), work);
-  if (isFile(own)) syncAll(sources);
   return true;
 }
 
@@ -83,10 +114,10 @@ async function saveReading(path: string, fragments: readonly Open[], work: Mendi
 }
 
 /** Returns a function that outdates an entry, and lists it for the self-heal daemon. */
-export function createOutdater(brick: string): (own: Open, gfid: string) => void {
+export function createOutdater(brick: string): (own: Open, gfid: string, loss: Loss) => void {
   const index = join(brick, bookkeepingPaths.healIndex);
   let [base, links] = ['', 0];
-  return ({ descriptor }, gfid) => {
+  return ({ descriptor, attributes }, gfid, loss) => {
     // A file of ext4 can have 65,000 links.
     if (links++ % 60_000 === 0) {
       base = join(index, `xattrop-${randomUUID()}`);
@@ -96,6 +127,7 @@ export function createOutdater(brick: string): (own: Open, gfid: string) => void
     rmSync(join(index, asUuid(gfid)), { force: true });
     linkSync(base, join(index, asUuid(gfid)));
     setAttribute(descriptor, attribute.fragmentDirty, '0000000000000001'.repeat(2));
-    setAttribute(descriptor, attribute.fragmentVersion, '0'.repeat(32));
+    const kept = loss === 'metadata' ? fragmentCounters(attributes[attribute.fragmentVersion]).data : 0;
+    setAttribute(descriptor, attribute.fragmentVersion, numberAttribute(kept) + numberAttribute(0));
   };
 }

@@ -9,13 +9,13 @@ import { isOwnName } from '../../../brick/own-entries.ts';
 import { readEntry } from '../../../brick/read-entry.ts';
 import { attributeOf, openAt, pathOnly, unlinkAt, workingDirectory } from '../../../brick/system-calls.ts';
 import { namesIn } from '../../../brick/tree.ts';
-import { handleIn, type Mending, type Open, openOthers, type Peer, save, unlessOutvoted } from './copies.ts';
+import { handleIn, type Mending, type Open, openOthers, type Peer, save } from './copies.ts';
 import { blames, changedAt, sourcesOf } from './judge-copy.ts';
-import { agreeingOf, createOutdater, isFragmentLost } from './mend-fragment.ts';
+import { agreeingOf, createOutdater, judgeFragment, type Loss } from './mend-fragment.ts';
 import { copyLink, mendReplica } from './mend-replica.ts';
 
 interface Walk extends Mending {
-  outdate(own: Open, gfid: string): void;
+  outdate(own: Open, gfid: string, loss: Loss): void;
   readonly unequal: string[];
 }
 
@@ -64,25 +64,22 @@ async function mendEntry(parent: Parent, name: string, walk: Walk): Promise<void
   const own = { ...entry, brick: walk.own, descriptor };
   const others = openOthers(gfid, walk, closing);
   walk.counts.compared += 1;
-  let isLost = false;
+  let loss: Loss = null;
   try {
-    if (others.length > 0 && walk.dataBricks > 0) isLost = await isFragmentLost(path, own, others, walk);
+    if (others.length > 0 && walk.dataBricks > 0) loss = await judgeFragment(path, own, others, walk);
     else if (others.length > 0) await mendReplica(path, own, others, walk);
   } catch (error) {
     // A client may have deleted it meanwhile.
     if (openOthers(gfid, walk, closing).length === others.length) throw error;
   }
   if (isDirectory(entry) && (await mendNames(parent, { ...own, path, gfid }, others, walk))) {
-    if (walk.dataBricks > 0) isLost = true;
+    if (walk.dataBricks > 0) loss = 'all';
     else walk.unequal.push(asUuid(gfid));
   }
-  if (isLost) walk.outdate(own, gfid);
-  walk.counts.changed += Number(isLost);
+  if (loss !== null) walk.outdate(own, gfid, loss);
+  walk.counts.changed += Number(loss !== null);
   if (others.length > 0 || parent.fate === 'stays') return;
-  if (parent.fate === 'is-saved' && !isDirectory(entry) && !walk.own.isArbiter)
-    await save(path, true, walk).catch(
-      unlessOutvoted(walk.peers.filter(({ brick }) => !brick.isArbiter).length),
-    );
+  if (parent.fate === 'is-saved' && !isDirectory(entry) && !walk.own.isArbiter) await save(path, true, walk);
   remove(entry, gfid, walk);
 }
 
@@ -116,7 +113,8 @@ async function mendNames(
     tryOrNull(() => readdirSync(bytesOf(placeOn(peer)), listing).filter(({ name }) => isShared(name)));
   const sources =
     walk.dataBricks > 0 ? agreeingOf(others, walk) : sourcesOf(own, others, 'names', walk.isCopy);
-  const isKnown = walk.dataBricks > 0 || others.some((each) => blames(each, own, 'names'));
+  const isAhead = others.some((each) => blames(own, each, 'names'));
+  const isKnown = walk.dataBricks > 0 || (!isAhead && others.some((each) => blames(each, own, 'names')));
   const ownFate = sources.length === 0 ? 'stays' : isKnown ? 'goes' : 'is-saved';
   const fate = others.length === 0 ? parent.fate : ownFate;
   // Such a listing can hide the files of a directory that a client is renaming (proof/read-sample.ts).
