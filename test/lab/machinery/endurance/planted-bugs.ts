@@ -27,11 +27,12 @@ export const plantedBugs = {
     replace: '...step.bricks.slice(1).map(specOf),',
     faults: [],
   },
-  // The marks for the heal change their files on all bricks alike, so no scrub notices it.
+  // The repair of a fenced brick changes a file on all bricks alike, so no scrub notices it.
   'crash-heal': {
-    file: 'agent/privileged/work/crash/blame-bricks.ts',
-    find: "await run('sync', [], marks.content);",
-    replace: "await run('truncate', ['--size=+1'], marks.content);",
+    file: 'agent/privileged/work/crash/program/mend-replica.ts',
+    find: 'syncAll(ofContent);',
+    replace: `for (const { descriptor } of ofContent)
+      withDescriptor(pinnedPath(descriptor), constants.O_WRONLY, (file) => writeSync(file, 'bug', 0));`,
     faults: ['power-cut'],
   },
 } as const satisfies Record<string, PlantedBug>;
