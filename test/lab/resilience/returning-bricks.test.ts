@@ -209,7 +209,8 @@ for (const distribution of triedDistributions()) {
           2,
         ).sh(`systemctl stop glusterd; pkill glusterfsd || true; while pgrep glusterfsd >/dev/null; do sleep 0.1; done
           first=$(findmnt -no SOURCE /bricks/b1); second=$(findmnt -no SOURCE /bricks/b2)
-          umount -R /bricks/b1 /bricks/b2; mount $second /bricks/b1; mount $first /bricks/b2; systemctl start glusterd`);
+          for slot in b1 b2; do until umount -R /bricks/$slot; do sleep 0.5; done; done
+          mount $second /bricks/b1; mount $first /bricks/b2; systemctl start glusterd`);
       const misplaced = async () =>
         (await mortar.get('/v1/health')).findings.filter(({ sentence }: { sentence: string }) =>
           sentence.includes('its directory is another brick'),
