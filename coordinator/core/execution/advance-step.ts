@@ -99,7 +99,9 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
     return { kind: 'fail', sentence: unconsented };
   const worse = recheckStakes(seen);
   if (worse !== null) return worse;
-  const locked = status === 'waiting' ? awaitLocks(step, plan, cluster) : null;
+  // An interrupted restart may have left glusterd stopped.
+  const isResumed = step.kind === 'restart-glusterd' && seen.progress.attempts > 0;
+  const locked = status === 'waiting' && !isResumed ? awaitLocks(step, plan, cluster) : null;
   return locked ?? waitForPorts(seen) ?? waitForWindow(seen) ?? { kind: 'order' };
 }
 

@@ -6,9 +6,9 @@ import type { Risk, RiskCode } from '../../../shared/model/plan/risk.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { directoryJobsOf } from '../cluster/directory-jobs.ts';
+import { departuresOfStep } from '../gates/departures.ts';
 import { whyReplacedFilesLost } from '../hazards/deleted-open-files.ts';
 import { whyClientsUnheld } from '../hazards/directories-reset.ts';
-import { departuresBy } from '../hazards/locks-lost.ts';
 import { whyLocksLost, whyLocksUnknown } from '../redundancy/endangered-locks.ts';
 import { running, type StepObservation, type Transition } from './step-rule.ts';
 
@@ -66,14 +66,12 @@ export function whyConsentAwaited(
   return why && `${why}. ${toAccept}`;
 }
 
-/** The wait of a replacement for the locks of its subvolume; null if it need not wait. */
+/** The wait of a replacement or a restart for the locks of its subvolumes; null if it need not wait. */
 export function awaitLocks(step: Step, plan: Plan | undefined, cluster: Cluster): Transition | null {
-  const volume = step.kind === 'replace-brick' ? volumeById(cluster, step.volumeId) : undefined;
-  const [departure] = volume && plan && !names(plan, 'locks-lost') ? departuresBy([step], volume) : [];
-  if (departure === undefined) return null;
-  const unknown = whyLocksUnknown(departure, cluster.now);
-  if (unknown !== null) return { kind: 'wait', message: `waiting: ${unknown}`, until: null };
-  const lost = whyLocksLost(departure);
+  const departures = plan && !names(plan, 'locks-lost') ? departuresOfStep(step, cluster) : [];
+  const [unknown] = departures.flatMap((each) => whyLocksUnknown(each, cluster.now) ?? []);
+  if (unknown !== undefined) return { kind: 'wait', message: `waiting: ${unknown}`, until: null };
+  const [lost = null] = departures.flatMap((each) => whyLocksLost(each) ?? []);
   return lost === null
     ? null
     : { kind: 'watch', message: `waiting: ${lost}. Restart those programs. ${toAccept}` };

@@ -16,7 +16,7 @@ export const locksLost: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind !== 'distribute',
   trigger: 'Bricks are restarted or replaced in turn while files are locked.',
   harm: 'Two programs can hold one lock.',
-  response: 'Maintenances and replacements wait, and name the holders.',
+  response: 'Maintenances, repairs and replacements wait, and name the holders.',
   advice: 'Restart those programs.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [risk] },
 };

@@ -11,6 +11,7 @@ import type { State } from '../cluster/state.ts';
 import { listed, listNames } from '../cluster/wording.ts';
 import { mayRunUntil } from '../execution/latest-possible-end.ts';
 import { accessWith } from '../gates/count-copies.ts';
+import { departuresFrom } from '../gates/departures.ts';
 import { type SharedSet, setsOn, whyUnavailable } from '../gates/lost-access.ts';
 import { closedOutageGates, whyRebalancing } from '../gates/outage-gates.ts';
 import { upgradeWarning, whyBrickVersionsDiffer } from '../hazards/mixed-versions.ts';
@@ -76,10 +77,7 @@ export function findObstacles(state: State, cluster: Cluster, server: ClusterSer
 
 /** The subvolumes that `server` is about to leave. */
 export function departuresOf(cluster: Cluster, server: ClusterServer, since: number): Departure[] {
-  return setsOn(cluster, server).map(({ volume: { volume }, set: { bricks } }) => ({
-    ...{ volume, bricks, since },
-    leaving: bricks.filter((member) => member.server?.name === server.name),
-  }));
+  return departuresFrom(setsOn(cluster, server), server).map((departure) => ({ ...departure, since }));
 }
 
 /** Bricks list their locks only for a maintenance that has begun. */

@@ -1,9 +1,9 @@
-// Asks for the locks of the subvolumes whose bricks a maintenance is about to restart, or a plan to replace.
+// Asks for the locks of the subvolumes whose bricks a maintenance or a plan is about to restart or replace.
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { HealInquiry } from '../../../shared/model/report/heal-entries.ts';
-import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
+import { type Cluster, serverNamed } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { departuresBy } from '../hazards/locks-lost.ts';
+import { departuresOfStep } from '../gates/departures.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { relistMs, unlistedBricks } from '../redundancy/endangered-locks.ts';
 import { departuresOf } from './foresee-outage.ts';
@@ -12,14 +12,13 @@ export function writeLockInquiries(state: State, cluster: Cluster): Map<ServerNa
   const { maintenance } = state.intent;
   const isAwaited = maintenance?.leftAt === null && maintenance.doneAt === null && !maintenance.allowLockLoss;
   const server = isAwaited ? serverNamed(cluster, maintenance.server) : undefined;
-  const replaced = runningPlans(state).flatMap(({ plan, steps }) => {
+  const planned = runningPlans(state).flatMap(({ plan, steps }) => {
     if (plan.risks.some(({ code }) => code === 'locks-lost')) return [];
     const step = plan.steps[steps.findIndex(({ status }) => status !== 'done')];
-    const volume = step?.kind === 'replace-brick' ? volumeById(cluster, step.volumeId) : undefined;
-    return step && volume ? departuresBy([step], volume) : [];
+    return step ? departuresOfStep(step, cluster) : [];
   });
   const asked = [
-    ...replaced,
+    ...planned,
     ...(server && maintenance ? departuresOf(cluster, server, maintenance.startedAt) : []),
   ]
     .flatMap((departure) => unlistedBricks(departure, cluster.now, relistMs))

@@ -9,6 +9,8 @@ import { bricksOf, type Cluster, serverNamed, volumeById } from '../../cluster/c
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { areThin } from '../../cluster/space/thin-pools.ts';
 import { listed } from '../../cluster/wording.ts';
+import { departuresOfStep } from '../../gates/departures.ts';
+import { whyLocksLost } from '../../redundancy/endangered-locks.ts';
 
 type BrickStep = StepOf<'add-brick' | 'add-copies' | 'replace-brick' | 'remove-brick-start'>;
 
@@ -20,8 +22,11 @@ export function thickBrickRisks(steps: readonly BrickStep[], cluster: Cluster): 
   return steps.flatMap((step) => riskOf('snapshots-ended', warnOfThickBrick(step, cluster)));
 }
 
-export function restartRisks(steps: readonly StepOf<'restart-glusterd'>[]): Risk[] {
-  return steps.flatMap((step) => riskOf('clients-stranded', warnOfRestart(step)));
+export function restartRisks(steps: readonly StepOf<'restart-glusterd'>[], cluster: Cluster): Risk[] {
+  return steps.flatMap((step) => [
+    ...riskOf('clients-stranded', warnOfRestart(step)),
+    ...departuresOfStep(step, cluster).flatMap((each) => riskOf('locks-lost', whyLocksLost(each))),
+  ]);
 }
 
 export function detachRisks(steps: readonly StepOf<'detach-peer'>[], cluster: Cluster): Risk[] {

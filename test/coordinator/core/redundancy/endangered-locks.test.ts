@@ -1,6 +1,7 @@
 // Which locks make a maintenance wait, and which bricks are asked for theirs.
 import { expect, test } from 'vitest';
 import { serverNamed } from '../../../../coordinator/core/cluster/cluster.ts';
+import { awaitLocks } from '../../../../coordinator/core/execution/protect-clients.ts';
 import { beginMaintenance } from '../../../../coordinator/core/maintenance/follow-maintenance.ts';
 import { findObstacles } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
 import { writeLockInquiries } from '../../../../coordinator/core/maintenance/write-lock-inquiries.ts';
@@ -69,4 +70,27 @@ test.each<[string, (BrickLocks | null)[], RegExp, string]>([
 
 test('an accepted loss needs no lists', () => {
   expect(judge([held, held, null], true)).toEqual({ obstacles: '', asked: '' });
+});
+
+test('a restart of glusterd waits if it stops a brick that a lock needs', () => {
+  const films = {
+    kind: 'replicate' as const,
+    members: 3,
+    bricks: [1, 2, 3].map((n) => `gluster${n}:b1/films`),
+  };
+  const change = all(
+    ...[held, held, none].map((locks, at) => onServer(`gluster${at + 1}`, bricks({ locks }))),
+  );
+  const cluster = viewCluster(
+    buildState({ servers: alikeServers(3, { b1: {} }), volumes: { films } }, { change }),
+    morning,
+  );
+  const waitOf = (copied: object[], risks: object[] = []) =>
+    awaitLocks(
+      { kind: 'restart-glusterd', server: 'gluster2', copied } as never,
+      { risks } as never,
+      cluster,
+    );
+  expect(waitOf([{ volume: 'films' }])).toMatchObject({ message: expect.stringMatching(lost) });
+  expect([waitOf([]), waitOf([{ volume: 'films' }], [{ code: 'locks-lost' }])]).toEqual([null, null]);
 });
