@@ -14,13 +14,21 @@ export interface WasteUsers {
 
 export function wasteUsersOf(cluster: Cluster, volume: ClusterVolume): WasteUsers {
   const { name } = volume.volume;
+  const holders = new Set(bricksOf(volume).map(({ server }) => server?.name));
   const mounting = cluster.servers.filter((host) => mountsOn(host, name).length > 0);
-  const able = mounting
-    .filter((host) => host.isFresh && mountsOn(host, name).some(({ openFiles }) => openFiles))
+  // A program on a server of the pool can use libgfapi, and the bricks do not tell it from GlusterFS itself.
+  const peers = cluster.servers.filter(
+    (host) => volume.knownBy.includes(host.name) && !mounting.includes(host) && !holders.has(host.name),
+  );
+  const able = [...mounting, ...peers]
+    .filter(
+      (host) =>
+        host.isFresh && (peers.includes(host) || mountsOn(host, name).some(({ openFiles }) => openFiles)),
+    )
     .map((host) => host.name);
-  const users = new Set([...mounting, ...clientsOf(cluster, volume)].map((host) => host.name));
+  const users = new Set([...mounting, ...peers, ...clientsOf(cluster, volume)].map((host) => host.name));
   return {
-    asked: able.filter((host) => !bricksOf(volume).some(({ server }) => server?.name === host)),
+    asked: able.filter((host) => !holders.has(host)),
     unchecked: [
       ...[...users.difference(new Set(able))].sort(),
       ...(areClientsKnown(volume) ? [] : ['clients that no brick lists']),

@@ -44,6 +44,15 @@ test('nothing is deleted before a host without bricks has answered, and its file
   expect(withSpared(free, after(free.repair)).open).toEqual(['9223372036854775809']);
 });
 
+test('a server of the pool without bricks or mounts is asked too, because it may use libgfapi', () => {
+  const state = stateOf(
+    { ...cluster(12), servers: alikeServers(3, { b1: { freePercent: 12 } }) },
+    { waste: counted(60) },
+  );
+  const { plan } = previewRepair(state, 'space-wasted', 'vol1');
+  expect(plan?.steps[0]).toMatchObject({ kind: 'check-open-files', server: 'gluster3' });
+});
+
 test('a host with an older kernel prevents the repair, and is named', () => {
   const preview = previewRepair(mounting(), 'space-wasted', 'vol1');
   expect(preview.plan).toBeNull();
