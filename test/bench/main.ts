@@ -23,6 +23,7 @@ import { page } from './page.ts';
 import { placement } from './placement.ts';
 import { type BenchResult, jsonOf, tableOf } from './print.ts';
 import { reader } from './reader.ts';
+import { repair } from './repair.ts';
 import { scale } from './scale.ts';
 import { scrub } from './scrub.ts';
 import { start } from './start.ts';
@@ -35,6 +36,7 @@ const benches: Bench[] = [
   balance,
   census,
   scrub,
+  repair,
   year,
   whatIf,
   reader,
