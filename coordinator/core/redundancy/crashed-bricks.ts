@@ -109,6 +109,8 @@ function findDoubt(
     return `files of ${listBricks(tampered)} are corrupt, or were changed outside GlusterFS`;
   const unwatched = survivors.filter(({ server }) => server === null);
   if (unwatched.length > 0) return `no agent reports whether ${listBricks(unwatched)} crashed, too`;
+  // With a quorum, a survivor has taken part in every write.
+  if (survivors.length > 1 && (volume.options['cluster.quorum-type'] ?? 'auto') === 'auto') return null;
   const restarted = survivors.filter(({ server, seen }) =>
     crashed.some(
       ({ crash, server: own }) =>

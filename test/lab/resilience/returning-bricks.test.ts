@@ -38,7 +38,7 @@ for (const distribution of triedDistributions()) {
       );
     const startBricks = () => onBricks(1, 'gluster volume start $volume force');
     const countServing = async () =>
-      Number(await server(2).sh("gluster volume status | grep -c '^Brick gluster2.* Y ' || true"));
+      Number(await server(2).sh("gluster volume status | grep -c '^Brick gluster2.*-1 .* Y ' || true"));
     const untilConnected = () =>
       Promise.all(
         [1, 2].map((index) =>
@@ -71,6 +71,8 @@ for (const distribution of triedDistributions()) {
 
     const codes = async (): Promise<string[]> =>
       (await mortar.get('/v1/health')).findings.map(({ code }: { code: string }) => code);
+    const sentences = async (): Promise<string[]> =>
+      (await mortar.get('/v1/health')).findings.map(({ sentence }: { sentence: string }) => sentence);
     const untilOk = () =>
       mortar.until('health to be OK', async () => (await mortar.get('/v1/health')).status === 'ok', limitMs);
 
@@ -138,6 +140,54 @@ for (const distribution of triedDistributions()) {
       await onBricks(2, 'rm -r $brick; mv $brick.old $brick');
       await startBricks();
       await expectRepair();
+    });
+
+    async function returnInStoppedVolume(top: string): Promise<void> {
+      explainFailure();
+      await prepare(top);
+      await onBricks(2, 'cp -a $brick $brick.old');
+      await change(top);
+      await mortar.stopCoordinator('SIGKILL');
+      await onBricks(1, 'gluster --mode=script volume stop $volume');
+      await onBricks(2, 'rm -r $brick; mv $brick.old $brick');
+      await onBricks(1, 'gluster volume start $volume');
+      await onBricks(2, 'until mountpoint -q $brick/.glusterfs/indices; do sleep 0.5; done');
+      await expectRepair();
+    }
+
+    test('in a stopped volume, so that it starts with the others', { timeout: 2 * limitMs }, () =>
+      returnInStoppedVolume('stopped'),
+    );
+
+    test('while another server loses its power during the repair', { timeout: 2 * limitMs }, async () => {
+      explainFailure();
+      await prepare('twice');
+      await syncAll();
+      await change('twice');
+      await server(2).powerCut();
+      // Two disks have every change.
+      await Promise.all([1, 3].map((index) => server(index).sh('sleep 2; sync -f /bricks/b1')));
+      await server(2).boot();
+      await server(2).sh('until [ -e /var/backups/mortar/triple ]; do sleep 0.05; done', {
+        timeoutMs: limitMs,
+      });
+      await server(3).powerCut();
+      await server(3).boot();
+      await mortar.until('the second crash', async () =>
+        (await sentences()).some((each) => /gluster3.* crashed/.test(each)),
+      );
+      await mortar.until(
+        'health to be OK',
+        async () => {
+          const { status, findings } = await mortar.get('/v1/health');
+          for (const { code, subject, command } of findings)
+            if (command?.text.startsWith('mortar repair') && /brick-crashed|copies-differ/.test(code))
+              await followCommand(mortar, subject, command.text);
+          return status === 'ok';
+        },
+        limitMs,
+      );
+      await expectRight();
     });
 
     test('with its whole server in an earlier state', { timeout: 2 * limitMs }, async () => {
@@ -212,9 +262,7 @@ for (const distribution of triedDistributions()) {
           for slot in b1 b2; do until umount -R /bricks/$slot; do sleep 0.5; done; done
           mount $second /bricks/b1; mount $first /bricks/b2; systemctl start glusterd`);
       const misplaced = async () =>
-        (await mortar.get('/v1/health')).findings.filter(({ sentence }: { sentence: string }) =>
-          sentence.includes('its directory is another brick'),
-        ).length;
+        (await sentences()).filter((each) => each.includes('its directory is another brick')).length;
       await swap();
       await untilConnected();
       await server(1).sh('gluster volume start wide force');
@@ -224,6 +272,10 @@ for (const distribution of triedDistributions()) {
       await untilOk();
       await expectRight();
     });
+
+    test('in a stopped volume, with multiplexing', { timeout: 2 * limitMs }, () =>
+      returnInStoppedVolume('muxed'),
+    );
 
     test('after a crash of all servers, which boot in turn without a coordinator', {
       timeout: 2 * limitMs,

@@ -11,21 +11,16 @@ import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
 import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { handleOf, rootGfid } from '../../brick/handles.ts';
 import { findBrickProcess } from '../../gluster/gluster-processes.ts';
-import {
-  hasMultiplexing,
-  readStore,
-  readStoredOption,
-  type StoredBrick,
-  type StoredVolume,
-} from '../../gluster/read-store.ts';
+import { hasMultiplexing, readStore, type StoredBrick, type StoredVolume } from '../../gluster/read-store.ts';
 import { readPrivilegedConfig } from '../../host/config.ts';
 import { readMounts } from '../../host/read-mounts.ts';
 import { createSystemctl } from '../../host/systemctl.ts';
 import { type Memory, readMemory } from './crash-watch.ts';
-import { fenceOf, liftFence, putFence } from './fence.ts';
+import { fenceOf, isLifting, liftFence, putFence } from './fence.ts';
 import { keyOf, lostSince } from './follow-crashes.ts';
 import { holdHeals } from './hold-heals.ts';
-import { hasQuorum, judgeStamp, type QuorumRule } from './judge-return.ts';
+import { judgeStamp } from './judge-return.ts';
+import { canBeSpared } from './spare-brick.ts';
 import { readOwnStamp, setField, stampFileOf } from './stamp.ts';
 import { findPlace, rememberedBy, visitPeers } from './visit-peers.ts';
 
@@ -85,6 +80,7 @@ async function prove(brick: OwnBrick, { bricks, marginMs, hasBooted }: Memory): 
   // All other bricks are down too, and one that does not start would fail the command.
   if (fenced?.fence === 'unproved' && !volume.isStarted) await liftFence(path, null, runCommand);
   if (fenced || (await findBrickProcess({ ...brick, ...own }, await hasMultiplexing(edges), edges))) return;
+  if (await isLifting(path, runCommand)) return;
   const noted = bricks.find((each) => keyOf(each) === keyOf(own));
   const [stamp, placed] = await Promise.all([readOwnStamp(own, runCommand), findPlace(own, edges)]);
   const judge = (remembered: number[]) =>
@@ -109,19 +105,7 @@ async function prove(brick: OwnBrick, { bricks, marginMs, hasBooted }: Memory): 
   if (since === Infinity) return;
   if (stamp !== null) await setField([stampFileOf(path)], 'unproved', since, runCommand).catch(fail);
   if (!isKnown) await holdHeals(path, filesystem).catch(fail);
-  const set = placed.graph.bricks.filter(({ subvolume }) => subvolume === placed.own.subvolume);
-  const proved = witnesses.flatMap((each) =>
-    each.stamp !== null && each.stamp.unprovedSince === undefined ? each.brick : [],
-  );
-  const isRepairable = existsSync(`${path}/.glusterfs`) && volume.unsupported.length === 0;
-  if (isRepairable && hasQuorum(set, proved, await quorumRuleOf(volume)))
-    await putFence(path, 'unproved', runCommand);
-}
-
-async function quorumRuleOf({ name, isDispersed, shape }: StoredVolume): Promise<QuorumRule> {
-  const count = await readStoredOption(name, `${isDispersed ? 'disperse' : 'cluster'}.quorum-count`, edges);
-  const type = await readStoredOption(name, 'cluster.quorum-type', edges);
-  return { dataBricks: isDispersed ? shape.dataBricks : 0, type, count: Number(count ?? 0) };
+  if (await canBeSpared(own, placed, witnesses, edges)) await putFence(path, 'unproved', runCommand);
 }
 
 /** Without paths, it lifts all fences. */

@@ -6,13 +6,28 @@ import type { Filesystem } from '../../../../shared/runtime/filesystem.ts';
 import type { RunCommand } from '../../../../shared/runtime/run-command.ts';
 import { runInUnit } from '../../host/run-in-unit.ts';
 
-/** Locked while a fence is lifted and its brick starts. */
-export const liftingLock = '/run/mortar-lifting';
-const liftScript = `exec 9>${liftingLock}; flock 9
+const liftScript = `exec 9>"$5"; flock 9
 systemctl list-units --full --plain --no-legend 'mortar-task-*' | grep -F -- "$4" | cut -d ' ' -f 1 | xargs -r systemctl stop
 umount "$1" || exit
 for attempt in $(seq "$3"); do said=$(gluster --mode=script volume start "$2" force 2>&1) && exit; sleep 2; done
-[ "$3" = 0 ] || { echo "$said" >&2; false; }`;
+rm "$5"; [ "$3" = 0 ] || { echo "$said" >&2; false; }`;
+/** Unlike a signal, gf_attach leaves the other bricks of a multiplexed process running. */
+const stopScript = `gf_attach -d "$(tr '\\0' '\\n' <"/proc/$1/cmdline" | sed -n '/^-S$/{n;p;q}')" "$2"`;
+
+/** This file is locked while a fence is lifted, and then stays until the brick has to start again. */
+export function liftMarkOf(brick: string): string {
+  return `/run/mortar-lifted-${sha256Hex(brick).slice(0, 16)}`;
+}
+
+/** For a brick that is about to start. It removes the mark of an earlier start. */
+export async function isLifting(brick: string, runCommand: RunCommand): Promise<boolean> {
+  const args = ['--nonblock', liftMarkOf(brick), 'rm', liftMarkOf(brick)];
+  return (await runCommand({ file: 'flock', args, timeoutMs: 5_000, maxOutputBytes: 4_096 })).code === 1;
+}
+
+export function stopBrick(brick: string, pid: number, runCommand: RunCommand): Promise<void> {
+  return onHost(stopScript, [`${pid}`, brick], runCommand);
+}
 
 /** The description of the unit that repairs a brick, which must have ended before the brick starts. */
 export function describeRepair(brick: string): string {
@@ -38,7 +53,13 @@ export function putFence(brick: string, fence: Fence, runCommand: RunCommand): P
 export function liftFence(brick: string, volume: string | null, runCommand: RunCommand): Promise<void> {
   return onHost(
     liftScript,
-    [fencePointOf(brick), volume ?? '', volume === null ? '0' : '5', describeRepair(brick)],
+    [
+      fencePointOf(brick),
+      volume ?? '',
+      volume === null ? '0' : '5',
+      describeRepair(brick),
+      liftMarkOf(brick),
+    ],
     runCommand,
   );
 }

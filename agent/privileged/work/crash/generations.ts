@@ -1,22 +1,25 @@
 // Keeps the stamps of this server's bricks. A brick that has started is compared with what its server and its peers remember of it, which
-// also finds what the program before its start could not. While it serves, its generation rises.
+// also finds what the program before its start could not, and is then stopped and fenced. While it serves, its generation rises.
 
 import { dirname, join } from 'node:path';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
-import { listFences } from '../../../../shared/model/report/fence.ts';
+import { type Fence, listFences } from '../../../../shared/model/report/fence.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
 import { isThere, readTextOrNull, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import { readHealIndex } from '../../brick/read-heal-index.ts';
 import { readStore } from '../../gluster/read-store.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 import type { JobTools } from '../../jobs/job.ts';
 import type { WithRunner } from '../../jobs/runner.ts';
 import type { CrashWatch } from './crash-watch.ts';
-import { fenceOf, liftFence, liftingLock } from './fence.ts';
+import { fenceOf, liftFence, liftMarkOf, putFence, stopBrick } from './fence.ts';
 import { keyOf } from './follow-crashes.ts';
+import { holdHeals } from './hold-heals.ts';
 import { type Evidence, judgeStamp } from './judge-return.ts';
+import { canBeSpared } from './spare-brick.ts';
 import { type OwnStamp, readOwnStamp, setField, stampFileOf, writeStamp } from './stamp.ts';
-import { findPlace, type Placed, rememberedBy, visitPeers } from './visit-peers.ts';
+import { findPlace, type Placed, rememberedBy, visitPeers, type Witness } from './visit-peers.ts';
 
 export interface Generations {
   /** Takes each look at the bricks, and adds `fence`. Its errors are only logged. */
@@ -37,10 +40,11 @@ interface Return extends Omit<Evidence, 'remembered'> {
 const raiseEveryMs = 20_000;
 /** Between the attempts to reach a peer. */
 const pausesMs = [5_000, 30_000, ...Array.from({ length: 12 }, () => 5 * minuteMs)];
+const verdictMs = 5_000;
 const hookPath = 'hooks/1/start/pre/S00mortar';
 const hook = `#!/bin/sh
 # Written by Mortar: fences the bricks of this server that must not start. See mortar-agent(8).
-if [ -e /usr/lib/mortar/privileged.mjs ] && flock --nonblock --shared ${liftingLock} true; then
+if [ -e /usr/lib/mortar/privileged.mjs ]; then
   timeout --signal=KILL 45 /usr/lib/mortar/bin/node /usr/lib/mortar/privileged.mjs prove-bricks "$@"
 fi
 exit 0
@@ -73,20 +77,31 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
     { brick, placed, generation, stamp, ...evidence }: Return,
     tools: JobTools<void>,
   ): Promise<void> {
-    let { partners } = placed;
+    const answered: Witness[] = [];
+    const visit = (partners: Placed['partners']) =>
+      visitPeers({ ...placed, partners }, { limitMs: minuteMs, generation }, { ...edges, ...tools });
     for (const pauseMs of [0, ...pausesMs]) {
-      if (partners.length === 0) return;
+      const silent = placed.partners.filter((each) => !answered.some((witness) => witness.brick === each));
+      if (silent.length === 0) return;
       await tools.pause(pauseMs);
-      const witnesses = await visitPeers(
-        { ...placed, partners },
-        { limitMs: minuteMs, generation },
-        { ...edges, ...tools },
-      );
-      const remembered = rememberedBy(witnesses, placed).filter((each) => each < generation);
+      answered.push(...(await visit(silent)));
+      const remembered = rememberedBy(answered, placed).filter((each) => each < generation);
       if (remembered.some((each) => each > stamp.generation))
         await doubt(brick, { ...evidence, stamp, remembered });
-      partners = partners.filter((each) => !witnesses.some((witness) => witness.brick === each));
+      if (crashes.of(brick)?.crash === undefined || !(await canBeSpared(brick, placed, answered, edges)))
+        continue;
+      // An earlier answer may be old, and the brick may have served changes that another one still needs.
+      const isSpare = await canBeSpared(brick, placed, await visit(placed.partners), edges);
+      if (isSpare && (await readHealIndex(brick.path, edges))?.count === 0) return takeOut(brick, 'unproved');
     }
+  }
+
+  async function takeOut({ path, pid }: Brick, fence: Fence): Promise<void> {
+    if (pid === null || (await isThere(filesystem, liftMarkOf(path)))) return;
+    await stopBrick(path, pid, runCommand);
+    await holdHeals(path, filesystem).catch(warn);
+    await putFence(path, fence, runCommand);
+    edges.log.warn({ path, fence }, 'stopped and fenced a brick');
   }
 
   async function raise(bricks: readonly Brick[]): Promise<number> {
@@ -114,11 +129,13 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
     await doubt(brick, { ...evidence, remembered: [generation] });
     if (!brick.isUp && stamp !== null && brick.fence === undefined) await raise([brick]);
     if (!brick.isUp) return;
+    if (isMisplaced) await takeOut(brick, 'misplaced');
     if (stamp === null) await writeStamp(brick.path, { ...brick, ...evidence }, runCommand);
     const { crash } = crashes.of(brick) ?? {};
     if (crash !== undefined) await setField([stampFileOf(brick.path)], 'unproved', crash.since, runCommand);
     const raised = await raise([brick]);
-    if (stamp !== null) visits.start({ ...evidence, stamp, brick, placed, generation: raised });
+    if (stamp !== null && !isMisplaced)
+      visits.start({ ...evidence, stamp, brick, placed, generation: raised });
     await crashes.amend([brick], { checkedAt: restartedAt });
   }
 
@@ -128,10 +145,16 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
     );
     const isChecked = (brick: Brick): boolean =>
       crashes.of(brick)?.checkedAt === crashes.of(brick)?.restartedAt;
+    const doubted: Brick[] = [];
     for (const brick of readable) {
       const hasStopped = brick.isUp === false && serving.has(keyOf(brick));
-      if (brick.isUp ? !isChecked(brick) : hasStopped || isNewFence(brick)) await check(brick).catch(warn);
+      if (brick.isUp === false) await visits.stop(keyOf(brick));
+      if (!(brick.isUp ? !isChecked(brick) : hasStopped || isNewFence(brick))) continue;
+      await check(brick).catch(warn);
+      if (crashes.of(brick)?.crash !== undefined) doubted.push(brick);
     }
+    // Otherwise the coordinator would compare a brick that is about to be fenced, and ask about its differences.
+    await Promise.all(doubted.map((brick) => visits.waitFor(keyOf(brick), verdictMs)));
     const up = readable.filter((brick) => brick.isUp && isChecked(brick));
     serving = new Set(up.map(keyOf));
     if (up.length === 0 || clock.elapsed() < raisedAt + raiseEveryMs) return;

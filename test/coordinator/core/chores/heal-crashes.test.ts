@@ -24,6 +24,7 @@ type Change = (report: Report) => Report;
 const specs = [1, 2, 3].map((number) => `gluster${number}:b1/vol1-1`);
 const types = {
   replica: { kind: 'replicate', members: 3, bricks: specs },
+  pair: { kind: 'replicate', members: 2, bricks: specs.slice(0, 2) },
   arbiter: { kind: 'arbiter', members: 3, bricks: specs },
   disperse: { kind: 'disperse', members: 3, redundancy: 1, bricks: specs },
   distribute: { kind: 'distribute', members: 1, bricks: specs },
@@ -67,8 +68,9 @@ describe('a crash', () => {
     ['of all bricks is not repaired', 'replica', [first, second, third], [], /compares/],
     ['without copies is only told', 'distribute', [first], [], /no second copy/],
     ['waits for a brick that is down', 'replica', survivor({ isUp: false }), [], /gluster3.* up.*unfence on gluster1: .*old data/],
-    ['is repaired after an earlier restart of a survivor', 'replica', survivor({ restartedAt: crashedAt - 1 }), repair, /No action/],
-    ['is proposed after a later one', 'replica', survivor({ restartedAt: crashedAt + 1 }), [], /did not stay up.*mortar repair/],
+    ['is repaired after a restart of a survivor', 'replica', survivor({ restartedAt: crashedAt + 1 }), repair, /No action/],
+    ['of a pair is repaired after an earlier restart', 'pair', [fenced, on('gluster2', { restartedAt: crashedAt - 1 })], repair, /No action/],
+    ['of a pair is proposed after a later one', 'pair', [fenced, on('gluster2', { restartedAt: crashedAt + 1 })], [], /did not stay up.*mortar repair/],
     ['is proposed beside corrupt files', 'replica', survivor({ hasCorruptFiles: true }), [], /corrupt.*mortar repair/],
     ['needs no order during its repair', 'replica', [fenced, on('gluster1', { mending: { problem: null } })], [], /No action/],
     ['names the error of its repair', 'replica', [fenced, on('gluster1', { mending: { problem: 'no luck' } })], repair, /no luck/],
