@@ -18,6 +18,7 @@ import {
   type CrashedBrick,
   type CrashedSet,
   crashedSets,
+  hasCrashed,
   isFenced,
   isMended,
   windowStart,
@@ -90,7 +91,9 @@ export function whyNotMendable(cluster: Cluster, { volume, set, survivors }: Cra
   if (away.length > 0) return `no recent report shows ${listBricks(away)} up`;
   const [stopped] = stoppedBricks(volume).filter((member) => !hasEndedItself(member));
   if (stopped !== undefined) return `its start would also start ${brickSpec(stopped.brick)}`;
-  const unfilled = unfilledBricks(set.bricks).filter((member) => survivors.includes(member));
+  // Without survivors, only the crashed brick can fill the others.
+  const unfilled =
+    survivors.length === 0 ? [] : unfilledBricks(set.bricks).filter((each) => !hasCrashed(each));
   return whyUnsupported(volume.volume) ?? whyNoForcedStart(cluster, volume) ?? describeUnfilled(unfilled);
 }
 

@@ -19,6 +19,8 @@ export interface PoolCondition {
   readonly unfilled?: readonly string[];
   /** The same for those that are being rebuilt. */
   readonly rebuilding?: readonly string[];
+  /** The same for those whose heal owes a scrub. */
+  readonly unchecked?: readonly string[];
 }
 
 /** Whether `member`, a brick of the volume `id`, is up; null if unknown. `isDead`: its server is offline and unreachable. */

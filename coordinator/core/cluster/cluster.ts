@@ -87,6 +87,8 @@ export interface ClusterBrick extends SpaceIfKnown {
   readonly staysUnfilled?: true;
   /** Whether a plan is replacing or filling it, or it was seen nearly empty and is not healed yet; missing if not. */
   readonly isRebuilding?: true;
+  /** Whether it has missed writes of a dispersed volume, and no scrub has judged its heal yet; missing if not. */
+  readonly isUnchecked?: true;
   /** Whether it is up, but its partners cannot reach it; missing if not. */
   readonly isCutOff?: true;
   /** Whether it is up; null if unknown, for example on an offline server that may still be alive. */

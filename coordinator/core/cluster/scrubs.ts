@@ -53,6 +53,13 @@ export function areHealsWrong(state: Scrubs, { volume }: ClusterVolume): boolean
   return open.length > 0 && open.every(({ healed }) => healed !== undefined);
 }
 
+/** The bricks whose heal owes a scrub, by `brickKey`. */
+export function uncheckedBricks({ scrubs }: Scrubs): string[] {
+  return [...(scrubs?.values() ?? [])].flatMap(({ volumeId, sets }) =>
+    sets.flatMap(({ bricks, owed }) => owed?.healed.map((at) => `${volumeId} ${bricks[at]}`) ?? []),
+  );
+}
+
 export function scrubbedSets(state: Scrubs, volume: ClusterVolume): ScrubbedSet[] {
   const { sets } = scrubsOf(state, volume.volume);
   return volume.subvolumes.flatMap((subvolume) => {

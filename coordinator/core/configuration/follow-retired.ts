@@ -14,7 +14,7 @@ import type { Report } from '../../../shared/model/report/report.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { freshReportMs, type State } from '../cluster/state.ts';
-import { knownNames } from '../pool/known-names.ts';
+import { namesInGluster } from '../pool/known-names.ts';
 import { hasPeer } from '../pool/pool.ts';
 import { addressesOfHost, resolvedNames } from '../pool/resolved-names.ts';
 import { wantedContent } from './compile-bundles.ts';
@@ -36,7 +36,12 @@ function justDetached(record: PlanRecord, { plans }: State, cluster: Cluster): R
   const isDetached = (each: PlanRecord | undefined) => each?.steps[index]?.status === 'done';
   if (goal.kind !== 'retire' || !isDetached(record) || isDetached(plans.get(id))) return [];
   const server = serverNamed(cluster, goal.server);
-  const known = server === undefined ? [] : knownNames(cluster, server);
+  // Another name that leads to it may be one of several servers.
+  const names = [goal.server, ...namesInGluster(cluster, goal.peer)];
+  const known = [
+    ...names.flatMap((name) => addressesOfHost(resolvedNames(cluster), name)),
+    ...(server === undefined ? [] : addressesIn(server.state.report)),
+  ];
   const addresses = normalized(known.filter((name) => whyUnreachable(name) === null));
   const at = Math.round(cluster.now);
   return [{ server: goal.server, peer: goal.peer, at, addresses: addresses.slice(0, mostRetiredAddresses) }];
@@ -44,9 +49,16 @@ function justDetached(record: PlanRecord, { plans }: State, cluster: Cluster): R
 
 /** A restored backup can list a server that has been probed again since. Reports from the time of the detach prove nothing. */
 function isInPoolAgain({ peer, at }: RetiredServer, { servers }: Cluster): boolean {
-  return servers.some(
+  const listing = servers.filter(
     (server) => server.isFresh && server.state.reportAt > at + freshReportMs && hasPeer(server, peer),
   );
+  // A server that was put back to a snapshot lists it, but its peers do not.
+  const denies = (other: ClusterServer, witness: ClusterServer): boolean =>
+    other.gluster !== null &&
+    other.gluster.uuid !== peer &&
+    hasPeer(witness, other.gluster.uuid) &&
+    !hasPeer(other, peer);
+  return listing.some((witness) => !servers.some((other) => denies(other, witness)));
 }
 
 function withoutTakenAddresses(retired: RetiredServer, state: State, cluster: Cluster): RetiredServer {

@@ -9,7 +9,7 @@ import { neededBricks } from '../redundancy/needed-bricks.ts';
 import { filledShare, incompleteBricks } from '../redundancy/unfilled-bricks.ts';
 import { healSources } from './heal-backlog.ts';
 
-type Standing = 'proved' | 'down' | 'unknown' | 'rebuilding' | 'crashed' | 'behind';
+type Standing = 'proved' | 'down' | 'unknown' | 'rebuilding' | 'crashed' | 'behind' | 'unchecked';
 
 interface Access {
   /** How many bricks the quorum needs. */
@@ -31,13 +31,14 @@ export interface CopyCount extends Access, Readonly<Record<Standing, readonly Cl
 /** For the access, bricks in an unknown state count as up. */
 export function countCopies(volume: Volume, set: readonly ClusterBrick[]): CopyCount {
   const by = Object.groupBy(set, (member) => standingOf(volume.kind, member, set));
-  const { proved = [], down = [], unknown = [], rebuilding = [], crashed = [], behind = [] } = by;
+  const { proved = [], down = [], unknown = [], rebuilding = [] } = by;
+  const { crashed = [], behind = [], unchecked = [] } = by;
   const up = set.filter((member) => !down.includes(member));
   const lacking = up.filter((member) => member.isRebuilding || hasOutdatedRoot(member, set));
   const rebuilt = set.filter((member) => member.isRebuilding || rebuilding.includes(member));
   const shares = rebuilt.flatMap((member) => filledShare(member, set) ?? []);
   return {
-    ...{ total: set.length, proved, down, unknown, rebuilding, crashed, behind },
+    ...{ total: set.length, proved, down, unknown, rebuilding, crashed, behind, unchecked },
     ...accessWith(volume, set, up, lacking),
     isRebuilding: rebuilt.length > 0,
     rebuiltShare: shares.length === 0 ? null : Math.min(...shares),
@@ -63,13 +64,14 @@ function standingOf(kind: VolumeKind, member: ClusterBrick, set: readonly Cluste
   if (member.isUp === null) return 'unknown';
   if (incompleteBricks(set).includes(member)) return 'rebuilding';
   if (hasCrashed(member)) return 'crashed';
-  return isBehind(kind, member, set) || hasOutdatedRoot(member, set) ? 'behind' : 'proved';
+  if (isBehind(kind, member, set) || hasOutdatedRoot(member, set)) return 'behind';
+  return member.isUnchecked ? 'unchecked' : 'proved';
 }
 
-/** After an outage, all other bricks have marks. Fewer do at the end of a heal, because servers report at different times. */
+/** After an outage, the bricks that stayed up have marks. Fewer do at the end of a heal, because servers report at different times. */
 export function isBehind(kind: VolumeKind, own: ClusterBrick, set: readonly ClusterBrick[]): boolean {
   const sources = healSources(kind, set);
-  return set.length > 1 && set.every((member) => sources.includes(member) === (member !== own));
+  return !sources.includes(own) && 2 * sources.length >= set.length;
 }
 
 /** The marks for a brick that is down are on all others. One without them was away too, and is no source. */
@@ -80,12 +82,13 @@ function hasOutdatedRoot({ isUp, seen }: ClusterBrick, set: readonly ClusterBric
 
 /** `2 of 3 copies, rebuilding, 40%`. */
 export function describeCopies(count: CopyCount): string {
-  const { proved, total, isRebuilding, crashed, behind, rebuiltShare } = count;
+  const { proved, total, isRebuilding, crashed, behind, unchecked, rebuiltShare } = count;
   return [
     `${proved.length} of ${total} copies`,
     ...(isRebuilding ? ['rebuilding'] : []),
     ...(rebuiltShare !== null && rebuiltShare < 1 ? [`${Math.floor(100 * rebuiltShare)}%`] : []),
     ...(crashed.length > 0 ? [`${crashed.length} unchecked after a crash`] : []),
     ...(behind.length > 0 ? ['healing'] : []),
+    ...(unchecked.length > 0 ? [`${unchecked.length} unchecked after a heal`] : []),
   ].join(', ');
 }

@@ -18,7 +18,7 @@ export interface CrashedSet {
   readonly set: Subvolume;
   /** At least one. */
   readonly crashed: readonly CrashedBrick[];
-  /** The bricks without a known crash, if they have all files; otherwise none. They may be down. */
+  /** The filled bricks without a known crash, if they have all files; otherwise none. They may be down. */
   readonly survivors: readonly ClusterBrick[];
   /** Why the survivors may lack what a crashed brick has, in one sentence; null if they stayed up and were complete. */
   readonly doubt: string | null;
@@ -42,7 +42,9 @@ export function crashedSetsOf(volume: ClusterVolume): CrashedSet[] {
       return server !== null && seen?.crash !== undefined ? { member, server, crash: seen.crash } : [];
     });
     if (crashed.length === 0) return [];
-    const others = set.bricks.filter((member) => !hasCrashed(member));
+    const others = set.bricks.filter(
+      (member) => !hasCrashed(member) && !member.isRebuilding && !member.staysUnfilled,
+    );
     const survivors = toleratedLosses(volume.volume, others) >= 0 ? others : [];
     return { volume, set, crashed, survivors, doubt: findDoubt(volume, crashed, survivors) };
   });

@@ -29,7 +29,7 @@ export function advanceJob(
   const { job } = set;
   if (job === null) return set;
   const stage = scrubStage(partsOf(subvolume, job.id), job.leastRound);
-  if (stage.task === null) return withResult(set, job, stage.result, now);
+  if (stage.task === null) return withResult(set, job, stage.result, { now, turn });
   const isWaiting = turn?.whyWaits !== null;
   const { pausedAt, ...going } = job;
   const isPaused = isWaiting && !turn?.isQueued;
@@ -59,10 +59,16 @@ export function problemOf(job: ScrubJob, subvolume: Subvolume, chores?: Chores):
   })[0];
 }
 
-function withResult(set: SetScrubs, job: ScrubJob, reported: ScrubResult, now: number): SetScrubs {
+function withResult(
+  set: SetScrubs,
+  job: ScrubJob,
+  reported: ScrubResult,
+  { now, turn }: { now: number; turn: Turn | undefined },
+): SetScrubs {
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
-  const found = withHealed(foundAfter(set.found, job, reported), set, job, reported);
+  const judged = withHealed(foundAfter(set.found, job, reported), set, job, reported);
+  const found = withoutOutvoted(judged, turn?.volume.volume.redundancyCount ?? 0);
   if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
@@ -90,6 +96,13 @@ function withHealed(
     outliers.length > 0 &&
     outliers.every((at) => healed?.includes(at));
   return healed && result.differing > 0 && result.differences.every(isCertain) ? { ...rest, healed } : rest;
+}
+
+/** Healed fragments have no vote, so the other bricks alone must have the files. */
+function withoutOutvoted(found: Found | null, redundancy: number): Found | null {
+  if (found?.healed === undefined || found.healed.length <= redundancy) return found;
+  const { healed: _, ...rest } = found;
+  return rest;
 }
 
 function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): Found | null {

@@ -8,6 +8,7 @@ import { isUnavailable } from '../cluster/brick-port.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { covers } from '../cluster/scrubs.ts';
 import { lateBy } from '../cluster/server-clock.ts';
+import { isBehind } from '../gates/count-copies.ts';
 import { newJob, type Occasion } from './next-job.ts';
 import { isRepairing } from './scrub-turns.ts';
 
@@ -18,7 +19,15 @@ const rests = [15_000, hourMs] as const;
 export function missingWrites({ volume }: ClusterVolume, { bricks }: Subvolume): ClusterBrick[] {
   if (volume.kind !== 'disperse' || volume.status !== 'started') return [];
   const hasMarks = bricks.some(({ isUp, seen }) => isUp === true && seen?.pendingHeals);
-  return bricks.filter((member) => member.isRebuilding || (hasMarks && isUnavailable(member)));
+  // After an outage that the coordinator has not seen, or on a full disk.
+  const needsHeal = bricks.filter(({ seen }) => seen?.isOnlyBusy === false).length > 1;
+  return bricks.filter(
+    (member) =>
+      member.isRebuilding ||
+      (isUnavailable(member)
+        ? hasMarks
+        : needsHeal && !member.isUnchecked && isBehind('disperse', member, bricks)),
+  );
 }
 
 /** `set` with what it owes now. It is the same object if nothing has changed. */
@@ -48,6 +57,8 @@ export function withOwedScrub(
 export function owedJob(set: SetScrubs, { crashed, plans, now }: Occasion): ScrubJob | null {
   const { owed, last } = set;
   if (owed?.backAt === undefined || crashed !== undefined || plans.some(isRepairing)) return null;
+  // Another scrub would withdraw the differences that await their repair.
+  if (set.found !== null && last !== null && last.askedAt >= owed.backAt) return null;
   const isRepeat = last?.reason === 'heal' && last.askedAt >= owed.backAt;
   if (isRepeat && Math.abs(now - last.endedAt) < backoffMs(last.repeats, ...rests)) return null;
   const job = newJob(set, { readsContent: true, since: owed.since }, 'heal', now);
@@ -58,7 +69,5 @@ export function owedJob(set: SetScrubs, { crashed, plans, now }: Occasion): Scru
 function isPaid({ last }: SetScrubs, { since, backAt = Infinity }: OwedScrub): boolean {
   if (last === null || last.leastRound > 1 || last.askedAt < backAt) return false;
   if (!covers(last, { readsContent: true, since })) return false;
-  return last.result === null
-    ? last.problem === null
-    : last.result.healing.count === 0 || last.result.differing > 0;
+  return last.result === null ? last.problem === null : last.result.healing.count === 0;
 }

@@ -9,6 +9,7 @@ import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.t
 import {
   bricksOf,
   type Cluster,
+  type ClusterBrick,
   type ClusterVolume,
   type Subvolume,
   volumeById,
@@ -24,7 +25,7 @@ import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyOtherRelease } from '../pool/one-release.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
-import { incompleteBricks } from '../redundancy/unfilled-bricks.ts';
+import { filledShare, incompleteBricks } from '../redundancy/unfilled-bricks.ts';
 
 export interface Turn extends ScrubbedSet {
   readonly volume: ClusterVolume;
@@ -127,10 +128,12 @@ function whySetWaits(
   const crashed = bricks.filter(hasCrashed);
   if (crashed.some(({ seen }) => !job.crashes.includes(seen?.crash?.id ?? '')))
     return `${listBricks(crashed)} must be healed after a crash`;
-  const unfilled = incompleteBricks(bricks);
+  const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;
+  // One file that cannot be healed keeps a rebuild from ending.
+  const isNearlyFilled = (member: ClusterBrick) => hasWaited && (filledShare(member, bricks) ?? 0) >= 0.99;
+  const unfilled = incompleteBricks(bricks).filter((member) => !isNearlyFilled(member));
   if (unfilled.length > 0) return `${listBricks(unfilled)} must be filled by a heal`;
   const isUrgent = job.reason === 'crash' || job.leastRound > 1;
-  const hasWaited = Math.abs(now - job.askedAt) >= healWaitMs;
   if (isUrgent && hasWaited) return null;
   // A busy dispersed set always has a few marks, and the bricks judge marked names themselves.
   const backlog = healBacklog(volume.kind, bricks).filter(({ seen }) =>

@@ -9,6 +9,7 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disks/disk-supply.ts';
 import { openPlans } from '../cluster/plan-index.ts';
+import { uncheckedBricks } from '../cluster/scrubs.ts';
 import { promisesAmong } from '../cluster/space/share-promises.ts';
 import { isUseKnown } from '../cluster/space/share-use.ts';
 import type { State } from '../cluster/state.ts';
@@ -45,6 +46,7 @@ export function viewCluster(state: State, now: number): Cluster {
     missingSince: state.missingSince,
     unfilled,
     rebuilding,
+    unchecked: uncheckedBricks(state),
   });
   const volumes = markCutOff(reported, { servers, now });
   let slots: Cluster['slots'] | undefined;

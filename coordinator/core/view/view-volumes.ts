@@ -31,22 +31,24 @@ export function viewVolumes(
     volume.bricks.map((brick) => viewBrick(volume, brick, owners.get(brick.peer) ?? null, condition));
   return merged
     .map((each) => {
-      const bricks = markUnfilled(each.volume, viewBricks(each.volume), condition);
+      const bricks = markUnproved(each.volume, viewBricks(each.volume), condition);
       return viewVolume(each, bricks, byName.get(each.volume.name)?.length === 1);
     })
     .sort((a, b) => compareText(a.volume.name, b.volume.name) || compareText(a.volume.id, b.volume.id));
 }
 
-function markUnfilled(
+function markUnproved(
   { id }: Volume,
   bricks: readonly ClusterBrick[],
-  { unfilled = [], rebuilding = [] }: PoolCondition,
+  { unfilled = [], rebuilding = [], unchecked = [] }: PoolCondition,
 ): readonly ClusterBrick[] {
-  if (![unfilled, rebuilding].some((keys) => keys.some((key) => key.startsWith(id)))) return bricks;
+  if (![unfilled, rebuilding, unchecked].some((keys) => keys.some((key) => key.startsWith(id))))
+    return bricks;
   return bricks.map((member) => ({
     ...member,
     ...(unfilled.includes(brickKey(id, member.brick)) && { staysUnfilled: true }),
     ...(rebuilding.includes(brickKey(id, member.brick)) && { isRebuilding: true }),
+    ...(unchecked.includes(brickKey(id, member.brick)) && { isUnchecked: true }),
   }));
 }
 

@@ -41,6 +41,8 @@ const raiseEveryMs = 20_000;
 /** Between the attempts to reach a peer. */
 const pausesMs = [5_000, 30_000, ...Array.from({ length: 12 }, () => 5 * minuteMs)];
 const verdictMs = 5_000;
+/** For the heals of a brick that is to be fenced. */
+const [healLooks, healLookMs] = [30, 2_000];
 const hookPath = 'hooks/1/start/pre/S00mortar';
 const hook = `#!/bin/sh
 # Written by Mortar: fences the bricks of this server that must not start. See mortar-agent(8).
@@ -86,14 +88,25 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
       await tools.pause(pauseMs);
       answered.push(...(await visit(silent)));
       const remembered = rememberedBy(answered, placed).filter((each) => each < generation);
-      if (remembered.some((each) => each > stamp.generation))
+      if (remembered.some((each) => each > stamp.generation)) {
         await doubt(brick, { ...evidence, stamp, remembered });
-      if (crashes.of(brick)?.crash === undefined || !(await canBeSpared(brick, placed, answered, edges)))
+        await showDoubt(brick);
+      }
+      if (crashes.of(brick)?.crash === undefined || (await isThere(filesystem, liftMarkOf(brick.path))))
         continue;
-      // An earlier answer may be old, and the brick may have served changes that another one still needs.
+      if (!(await canBeSpared(brick, placed, answered, edges))) continue;
+      // The brick may have served changes that another one still needs, and an earlier answer may be old.
+      const isDelivered = async () => (await readHealIndex(brick.path, edges))?.count === 0;
+      for (let left = healLooks; left > 0 && !(await isDelivered()); left--) await tools.pause(healLookMs);
       const isSpare = await canBeSpared(brick, placed, await visit(placed.partners), edges);
-      if (isSpare && (await readHealIndex(brick.path, edges))?.count === 0) return takeOut(brick, 'unproved');
+      if (isSpare && (await isDelivered())) return takeOut(brick, 'unproved');
     }
+  }
+
+  /** Its peers then count on it no more. */
+  async function showDoubt(brick: Brick): Promise<void> {
+    const { crash } = crashes.of(brick) ?? {};
+    if (crash !== undefined) await setField([stampFileOf(brick.path)], 'unproved', crash.since, runCommand);
   }
 
   async function takeOut({ path, pid }: Brick, fence: Fence): Promise<void> {
@@ -131,8 +144,7 @@ export function createGenerations(edges: HostEdges & WithRunner, crashes: CrashW
     if (!brick.isUp) return;
     if (isMisplaced) await takeOut(brick, 'misplaced');
     if (stamp === null) await writeStamp(brick.path, { ...brick, ...evidence }, runCommand);
-    const { crash } = crashes.of(brick) ?? {};
-    if (crash !== undefined) await setField([stampFileOf(brick.path)], 'unproved', crash.since, runCommand);
+    await showDoubt(brick);
     const raised = await raise([brick]);
     if (stamp !== null && !isMisplaced)
       visits.start({ ...evidence, stamp, brick, placed, generation: raised });

@@ -7,6 +7,7 @@ import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import { isRead } from '../../../../shared/model/report/brick.ts';
 import { brickSpec, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
 import { listBricks } from '../../cluster/wording.ts';
+import { countCopies } from '../../gates/count-copies.ts';
 import { isBacklog, mayStart, whyNotCompared } from '../../gates/heal-backlog.ts';
 import { aheadOfPartners, hasLostFiles } from '../../gates/marks-of-dead.ts';
 import { type BrickInSet, findBrick } from '../../redundancy/brick-in-set.ts';
@@ -27,17 +28,16 @@ export function replacementStakes(
   if (volume === undefined || found === undefined) return [];
   const subject = brickSpec(step.old);
   const leaving = pending.flatMap((each) => (each.kind === 'replace-brick' ? each.old : []));
+  const { proved } = countCopies(volume.volume, volume.subvolumes[found.index]?.bricks ?? []);
   const survivors = found.others
-    .filter(
-      ({ brick, isUp, isRebuilding }) =>
-        isUp === true && !isRebuilding && !brick.isArbiter && !includesBrick(leaving, brick),
-    )
+    .filter((other) => proved.includes(other))
+    .filter(({ brick }) => !brick.isArbiter && !includesBrick(leaving, brick))
     .map(({ brick }) => brickSpec(brick));
   const losses = [
     ...lossOfUnhealed(volume, found),
     ...lossOf('heal-incomplete', subject, warnOfUnfilled(volume, found)),
     ...lossOf('heal-incomplete', subject, warnOfBacklog(volume, found)),
-    ...lossOf('outdated-copies', subject, warnOfCrashes(found)),
+    ...lossOf('outdated-copies', subject, warnOfCrashes(found) ?? warnOfUnchecked(found)),
     ...lossOf('outdated-copies', subject, warnOfDifferences(state, volume, found.member)),
     // The marks for a dead brick stay until it is replaced.
     ...lossOf('copies-not-compared', subject, whyNotCompared(found.others)),
@@ -99,6 +99,12 @@ function warnOfCrashes({ member, others }: BrickInSet): string | null {
   const crashed = others.filter(hasCrashed);
   if (crashed.length === 0) return null;
   return `${listBricks(crashed)} crashed, so the new brick can get old data of recently changed files: keep the disk of ${brickSpec(member.brick)}`;
+}
+
+function warnOfUnchecked({ member, others }: BrickInSet): string | null {
+  const unchecked = others.filter(({ isUnchecked }) => isUnchecked);
+  if (unchecked.length === 0) return null;
+  return `the healed fragments on ${listBricks(unchecked)} are not checked yet, and a wrong one would spoil the new brick too: keep the disk of ${brickSpec(member.brick)}`;
 }
 
 /** Beside a brick that may come back, such heals close a gate instead. */
