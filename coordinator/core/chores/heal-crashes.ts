@@ -20,6 +20,7 @@ import {
   crashedSets,
   hasCrashed,
   isFenced,
+  isKeptDown,
   isMended,
   windowStart,
 } from '../redundancy/crashed-bricks.ts';
@@ -89,7 +90,7 @@ export function whyNotMendable(cluster: Cluster, { volume, set, survivors }: Cra
     ({ server, isUp, seen }) => server?.isFresh !== true || (isUp !== true && seen?.fence !== 'unproved'),
   );
   if (away.length > 0) return `no recent report shows ${listBricks(away)} up`;
-  const [stopped] = stoppedBricks(volume).filter((member) => !hasEndedItself(member));
+  const [stopped] = stoppedBricks(volume).filter((member) => !hasEndedItself(member) && !isKeptDown(member));
   if (stopped !== undefined) return `its start would also start ${brickSpec(stopped.brick)}`;
   // Without survivors, only the crashed brick can fill the others.
   const unfilled =

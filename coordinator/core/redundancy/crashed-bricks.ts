@@ -69,6 +69,11 @@ export function isFenced({ member }: CrashedBrick): boolean {
   return member.seen?.fence === 'unproved';
 }
 
+/** Whether the brick is down for its repair. That ends with its start, some seconds after the end of its fence. */
+export function isKeptDown({ seen }: ClusterBrick): boolean {
+  return seen?.crash !== undefined && (seen.fence === 'unproved' || seen.mending?.problem === null);
+}
+
 export function isMended({ crashed }: CrashedSet): boolean {
   return crashed.every(({ crash }) => crash.isMended === true);
 }

@@ -42,13 +42,24 @@ const check = `cd d
   starts() { fill $1 $3 | cmp -n $3 - $2 2>&1 || echo "$2 is wrong"; }
   one() { set -- $(ls -d "$@" 2>/dev/null || true); [ $# = 1 ] && echo $1 || echo "none-or-both"; }
   for n in 1 2 3; do
-    for file in log$n over$n mode$n conf$n state$n; do starts $file $file 20000; done
+    for file in log$n over$n mode$n; do starts $file $file 20000; done
+    for file in conf$n state$n; do echo "$unsaved" | grep -qw $file || starts $file $file 20000; done
     [ ! -e gone$n ] || starts gone$n gone$n 20000
     starts old$n $(one old$n renamed$n) 20000; starts inner $(one dir$n moved$n)/inner 20000
   done
   for file in still always busy; do starts $file $file 20000; done
   [ $name != images ] || { starts image image 4M; fill image 10M | cmp -i 7M -n 3M - image 2>&1 || echo "image is wrong"; }
   find . -type f -exec cat {} + 2>&1 >/dev/null || echo "not all can be read"`;
+
+/**
+ * XFS writes its log every 30 seconds, without the data. If that falls between two rounds, a file that was renamed over another one can have
+ * a single fragment. No repair can restore it, so the plan must name it.
+ */
+function withOneFragment(before: string, plans: string): string[] {
+  return [...before.matchAll(/(\w+): size is 0, [1-9]\d*, 0$/gm)]
+    .map(([, name = '']) => name)
+    .filter((name) => plans.includes(`/d/${name} keeps 0 of`));
+}
 
 for (const distribution of triedDistributions()) {
   describeLab(`a power cut of all servers on ${distribution}`, () => {
@@ -129,7 +140,10 @@ for (const distribution of triedDistributions()) {
           .not.toMatch(/brick-crashed|copies-differ/);
         await expectEqualBricks(mortar, volume);
         await mortar.lab.server(1).sh(mountAgain(volume));
-        await expectIntact(async () => expect(await inMount(volume, check)).toBe(''));
+        const unsaved = withOneFragment(log[0] ?? '', log.slice(1).join()).join(' ');
+        await expectIntact(async () =>
+          expect(await inMount(volume, `unsaved='${unsaved}'; ${check}`)).toBe(''),
+        );
       },
     );
   });

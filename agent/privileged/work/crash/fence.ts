@@ -66,7 +66,9 @@ export function liftFence(brick: string, volume: string | null, runCommand: RunC
 
 /** mortar-privileged may not mount, and glusterd must see the result. */
 async function onHost(script: string, args: readonly string[], runCommand: RunCommand): Promise<void> {
-  const unit = { script, args, properties: ['PrivateMounts=no'], timeoutMs: 300_000, maxOutputBytes: 4_096 };
+  // By default, systemd describes it by its arguments, so a lift would take itself for the repair.
+  const properties = ['PrivateMounts=no', 'Description=Mortar: changes a fence'];
+  const unit = { script, args, properties, timeoutMs: 300_000, maxOutputBytes: 4_096 };
   const { ok, said } = await runInUnit(unit, runCommand);
   if (!ok) throw new MortarError('command-failed', said || 'the fence does not respond');
 }

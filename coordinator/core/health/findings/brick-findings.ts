@@ -24,6 +24,7 @@ import { lostDiskOf } from '../../cluster/disks/lost-disks.ts';
 import type { State } from '../../cluster/state.ts';
 import { lostQuorumFor } from '../../pool/server-quorum.ts';
 import { toleratedLosses } from '../../redundancy/brick-in-set.ts';
+import { isKeptDown } from '../../redundancy/crashed-bricks.ts';
 import { describeCrash } from '../crashed-processes.ts';
 import { makeFinding } from '../make-finding.ts';
 import { setFindings } from './redundancy-findings.ts';
@@ -56,7 +57,7 @@ function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: 
     return [makeFinding('brick-unknown', spec, sentence, { VOLUME: volume.name })];
   }
   const sentence = `the brick ${spec} of ${volume.name} is down`;
-  if (server.isFresh && seen?.fence === 'unproved' && seen.crash !== undefined) return [];
+  if (server.isFresh && isKeptDown(member)) return [];
   const find = (why: string, as: string) => [
     makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
   ];

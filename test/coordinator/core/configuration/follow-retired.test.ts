@@ -127,3 +127,8 @@ test('a member of the pool is not stopped because a backup lists it', () => {
   const { retired: left, bundles } = after(undefined, {}, { ...namesake, peer: uuidOf(three, 'gluster3') });
   expect([left, bundles]).toEqual([[], []]);
 });
+
+test('one server that was put back to its old list of peers ends no refusal', () => {
+  const oldList = gluster(({ peers }) => ({ peers: [...peers, { ...peers[0]!, uuid: retired.peer }] }));
+  expect(after(onServer('gluster1', oldList)).retired).toEqual([retired]);
+});

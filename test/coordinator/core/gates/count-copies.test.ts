@@ -1,10 +1,12 @@
 // Which bricks count as copies, and how a rebuild is shown from its first order to its end.
 import { describe, expect, test } from 'vitest';
+import { whyNotMendable } from '../../../../coordinator/core/chores/heal-crashes.ts';
 import type { Reconciliation } from '../../../../coordinator/core/cluster/state.ts';
 import { countCopies, describeCopies } from '../../../../coordinator/core/gates/count-copies.ts';
 import { setsOn } from '../../../../coordinator/core/gates/lost-access.ts';
 import { closedOutageGates } from '../../../../coordinator/core/gates/outage-gates.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
+import { crashedSets } from '../../../../coordinator/core/redundancy/crashed-bricks.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Brick } from '../../../../shared/model/report/brick.ts';
@@ -63,6 +65,31 @@ test('an arbiter volume whose only current copy is down is offline, and that bri
     sentence: expect.stringMatching(/gluster2:\S+ is down, and the other bricks lack files$/),
     remedy: expect.stringContaining('Do not replace it'),
   });
+});
+
+test('a brick that is being filled is no survivor of a crash, so the crashed one starts', () => {
+  const { volume } = viewCluster(buildState(clusterWith(fragments)), morning).volumes[0]!;
+  const rebuildingSince = { [`${volume.id} gluster3:${volume.bricks[2]?.path}`]: morning };
+  const spec = reporting(
+    { crash, isUp: false, fence: 'unproved', held: [100] },
+    { held: [100] },
+    { held: [10], isRootDirty: true },
+  );
+  const cluster = viewCluster(
+    buildState(clusterWith(fragments), { ...spec, rest: { rebuildingSince } }),
+    morning,
+  );
+  const [set] = crashedSets(cluster);
+  expect([set?.survivors, whyNotMendable(cluster, set!)]).toEqual([[], null]);
+});
+
+test('a brick is not reported as down between the end of its fence and its start', () => {
+  const isReported = (brick: Partial<Brick>) =>
+    reconcile(
+      buildState(clusterWith({}), reporting({ crash, isUp: false, ...brick })),
+      morning,
+    ).findings.some(({ code }) => code === 'brick-down');
+  expect([isReported({ mending: { problem: null } }), isReported({})]).toEqual([false, true]);
 });
 
 const rebuilding = (progress: string) =>

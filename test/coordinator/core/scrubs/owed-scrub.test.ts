@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { areHealsWrong } from '../../../../coordinator/core/cluster/scrubs.ts';
 import { hasLasted } from '../../../../coordinator/core/health/follow-findings.ts';
 import { healthOf } from '../../../../coordinator/core/health/health-of.ts';
+import { conditionOf } from '../../../../coordinator/core/health/volume-condition.ts';
 import { cancelScrub } from '../../../../coordinator/core/scrubs/request-scrub.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
@@ -93,3 +94,35 @@ test.each<[string, boolean, Difference[]]>([
   expect(pool.differs).toBeDefined();
   expect(areHealsWrong(state, viewCluster(state, pool.now).volumes[0]!)).toBe(isCertain);
 });
+
+test('healed fragments do not outvote each other', () => {
+  const pool = afterOutage();
+  Object.assign(pool.bricks, { gluster1: { pendingHeals: 3 }, gluster2: { isUp: false } });
+  Object.assign(pool.run(2).bricks, { gluster1: {}, gluster2: {} });
+  pool.finds = { differences: [torn()] };
+  const state = pool.run().state();
+  expect([
+    pool.differs !== undefined,
+    areHealsWrong(state, viewCluster(state, pool.now).volumes[0]!),
+  ]).toEqual([true, false]);
+});
+
+test('the healed brick is no copy until its scrub', () => {
+  const pool = afterOutage();
+  const words = () => conditionOf(viewCluster(pool.state(), pool.now).volumes[0]!)?.sentence;
+  pool.run(1);
+  expect(words()).toBe('subvolume 1 has 2 of 3 copies, 1 unchecked after a heal');
+  pool.run(20);
+  expect(words()).toBe('');
+});
+
+test.each([false, true])(
+  'marks that two bricks have without a known outage, only of busy files: %s',
+  (isOnlyBusy) => {
+    const pool = dispersed();
+    const source = { pendingHeals: 3, lingeringHeals: 3, isOnlyBusy };
+    Object.assign(pool.bricks, { gluster1: source, gluster2: source });
+    Object.assign(pool.run(2).bricks, { gluster1: {}, gluster2: {} });
+    expect(pool.run(20).tasks()).toEqual(isOnlyBusy ? [] : scrub);
+  },
+);
