@@ -64,6 +64,8 @@ function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: 
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
   if (server.isFresh && seen?.fence === 'misplaced')
     return find('its directory is another brick of the volume', 'misplaced');
+  const other = slotOfSwapped(member);
+  if (other !== undefined) return find(`its disk seems to be mounted on ${other.mountPoint}`, 'misplaced');
   if (lostDiskOf(member)?.isDead) return find('its disk is dead', 'dead-disk');
   const quorum = lostQuorumFor(volume, server);
   if (quorum !== null) {
@@ -87,6 +89,7 @@ function findDisk(volume: Volume, subvolume: Subvolume, member: ClusterBrick): F
   // This spares the search for the slots of nearly all bricks.
   const isServing = seen.isUp === true && filesystem !== null && seen.hasVolumeId === true;
   if (isServing && !seen.hasLooseFiles) return [];
+  if (slotOfSwapped(member) !== undefined) return [];
   const spec = brickSpec(brick);
   const slot = slotOf(server, brick.path);
   const mountPoint = seen.mountPoint ?? slot?.mountPoint ?? mountAround(server, brick.path);
@@ -163,8 +166,24 @@ function isEmpty({ hasVolumeId, pendingHeals, held, isBlank = false }: Brick): b
 
 /** Whether the slot is readable but lacks the directory that leads to `path`. Without a slot, the agent knows of no disk further down. */
 function isGoneFrom(slot: Slot | undefined, path: string): boolean {
-  const [first = ''] = path.slice((slot?.path.length ?? 0) + 1).split('/');
-  return slot === undefined || slot.entries?.includes(first) === false;
+  return slot === undefined || slot.entries?.includes(entryFor(slot, path)) === false;
+}
+
+function entryFor(slot: Slot, path: string): string {
+  return path.slice(slot.path.length + 1).split('/')[0] ?? '';
+}
+
+/** The slot that has the directory of the brick, while its own has other content. There, the directory is no brick. */
+function slotOfSwapped({ brick: { path }, server, seen }: ClusterBrick): Slot | undefined {
+  if (server?.isFresh !== true || seen?.mountPoint !== null) return undefined;
+  const own = slotOf(server, path);
+  if (!own?.entries?.some((name) => name !== 'lost+found') || !isGoneFrom(own, path)) return undefined;
+  const name = entryFor(own, path);
+  return seenIn(server.state.report.sections.slots)?.find(
+    (slot) =>
+      slot.entries?.includes(name) &&
+      !server.bricks.some((each) => isWithin(each.path, `${slot.path}/${name}`)),
+  );
 }
 
 /** The mount point of the innermost filesystem that contains `path`. */

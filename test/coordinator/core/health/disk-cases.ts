@@ -197,6 +197,30 @@ export const diskCases: typeof findingCases = [
       ],
     ],
   ],
+  [
+    'disks that have changed places',
+    () =>
+      found(
+        withChange('gluster2', ({ bricks, slots }) => {
+          const [own] = seenValue(slots);
+          const other = '/bricks/b9' as AbsolutePath;
+          return {
+            bricks: seen(seenValue(bricks).map((brick) => ({ ...brick, isUp: false, mountPoint: null }))),
+            slots: seen([
+              { ...own!, entries: ['vol2-1'] },
+              { ...own!, path: other, mountPoint: other, entries: ['vol1-1'] },
+            ]),
+          };
+        }),
+      ).filter(([, subject]) => subject === 'gluster2:/bricks/b1/vol1-1'),
+    [
+      [
+        'brick-down',
+        'gluster2:/bricks/b1/vol1-1',
+        'the brick gluster2:/bricks/b1/vol1-1 of vol1 is down: its disk seems to be mounted on /bricks/b9',
+      ],
+    ],
+  ],
   ...[true, false].map((hasVolumeId): (typeof findingCases)[number] => [
     `files without ${hasVolumeId ? '.glusterfs' : 'attributes'}`,
     () =>
