@@ -36,7 +36,8 @@ export function countCopies(volume: Volume, set: readonly ClusterBrick[]): CopyC
   const up = set.filter((member) => !down.includes(member));
   const lacking = up.filter((member) => member.isRebuilding || hasOutdatedRoot(member, set));
   const rebuilt = set.filter((member) => member.isRebuilding || rebuilding.includes(member));
-  const shares = rebuilt.flatMap((member) => filledShare(member, set) ?? []);
+  // The counts of a brick that is down may be those of its old disk.
+  const shares = rebuilt.flatMap((member) => (member.isUp ? (filledShare(member, set) ?? []) : []));
   return {
     ...{ total: set.length, proved, down, unknown, rebuilding, crashed, behind, unchecked },
     ...accessWith(volume, set, up, lacking),

@@ -48,6 +48,9 @@ for (const distribution of triedDistributions()) {
       async ([name, shape]) => {
         await create(name, shape);
         const { servers } = mortar.lab;
+        // The agents would write their first stamps into the directory that is being deleted.
+        const stamp = `/bricks/b1/${name}-1/.glusterfs/mortar/stamp`;
+        await onEach(servers, `until getfattr -n trusted.mortar.generation ${stamp}; do sleep 0.2; done`);
         await Promise.all(servers.map((server) => killBrick(server, name)));
         await onEach(servers, `rm -rf /bricks/b1/${name}-1/.glusterfs`);
         const specs = servers.map((server) => `${server.name}:/bricks/b1/${name}-1`);

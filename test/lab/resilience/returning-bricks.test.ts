@@ -49,10 +49,10 @@ for (const distribution of triedDistributions()) {
     const prepare = (top: string) =>
       inAll(`mkdir -p ${top}/dir/inner; cd ${top}
         for file in over log gone old mode tagged dated swap1 swap2 dir/inner/file; do fill $file 70000 >$file; done
-        ln over hard; touch -d 2001-01-01 dated`);
+        ln over hard; touch -d 2001-01-01 dated; mkfifo pipe`);
     const change = (top: string) =>
       inAll(`cd ${top}; fill new 9000 | dd of=over bs=4096 seek=3 conv=notrunc status=none; fill more 5000 >>log
-        rm gone; mv old renamed; mv dir moved; chmod 4750 mode; chown 12 tagged; setfattr -n user.tag -v new tagged
+        rm gone; mv old renamed; mv dir moved; chmod 4750 mode; chown 12 tagged pipe; setfattr -n user.tag -v new tagged
         mv swap1 swap; mv swap2 swap1; mv swap swap2; touch -d 2002-02-02 dated
         mkdir made; fill made 30000 >made/file; ln -s made/file link; chown -h 12 link`);
 

@@ -11,7 +11,7 @@ import {
   numberIn,
   timesIn,
 } from '../../../brick/attributes.ts';
-import { isFile } from '../../../brick/entry.ts';
+import { isDirectory, isFile } from '../../../brick/entry.ts';
 import { asUuid } from '../../../brick/handles.ts';
 import { bookkeepingPaths } from '../../../brick/own-entries.ts';
 import { decode, fitTogether } from '../../../brick/parity.ts';
@@ -61,7 +61,7 @@ export async function judgeFragment(
   work.counts.left += Number(first === undefined);
   if (first === undefined) return null;
   const isEqual = stateOf(first) === stateOf(own);
-  if (!isFile(own)) return isEqual ? null : 'all';
+  if (!isFile(own)) return isEqual ? null : isDirectory(own) ? 'all' : 'metadata';
   if (contentStateOf(first) === contentStateOf(own) && !(await isContentLost(path, own, sources, work)))
     return isEqual ? null : 'metadata';
   syncAll(sources);
@@ -117,7 +117,8 @@ async function saveReading(path: string, fragments: readonly Open[], work: Mendi
 export function createOutdater(brick: string): (own: Open, gfid: string, loss: Loss) => void {
   const index = join(brick, bookkeepingPaths.healIndex);
   let [base, links] = ['', 0];
-  return ({ descriptor, attributes }, gfid, loss) => {
+  return (own, gfid, loss) => {
+    const { descriptor, attributes } = own;
     // A file of ext4 can have 65,000 links.
     if (links++ % 60_000 === 0) {
       base = join(index, `xattrop-${randomUUID()}`);
@@ -126,7 +127,9 @@ export function createOutdater(brick: string): (own: Open, gfid: string, loss: L
     }
     rmSync(join(index, asUuid(gfid)), { force: true });
     linkSync(base, join(index, asUuid(gfid)));
-    setAttribute(descriptor, attribute.fragmentDirty, '0000000000000001'.repeat(2));
+    // No heal would end the mark for the content of a link, a FIFO or a device.
+    const content = Number(isFile(own) || isDirectory(own));
+    setAttribute(descriptor, attribute.fragmentDirty, numberAttribute(content) + numberAttribute(1));
     const kept = loss === 'metadata' ? fragmentCounters(attributes[attribute.fragmentVersion]).data : 0;
     setAttribute(descriptor, attribute.fragmentVersion, numberAttribute(kept) + numberAttribute(0));
   };
