@@ -76,3 +76,11 @@ test.each([
     actions: [{ kind: 'repair' }],
   });
 });
+
+test('a difference that the heal after the repair removes ends within a minute', () => {
+  const pool = mark(crashed(), 'mended');
+  pool.finds = { differences: [difference('/moved/inner/file')] };
+  expect(pool.run().differs).toBeDefined();
+  pool.finds = {};
+  expect([pool.run(40).differs, pool.crashed]).toEqual([undefined, []]);
+});
