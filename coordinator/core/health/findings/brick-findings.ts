@@ -59,7 +59,12 @@ function findDown(state: State, cluster: Cluster, whole: ClusterVolume, member: 
   const sentence = `the brick ${spec} of ${volume.name} is down`;
   if (server.isFresh && isKeptDown(member)) return [];
   const find = (why: string, as: string) => [
-    makeFinding('brick-down', spec, `${sentence}: ${why}`, { as, VOLUME: volume.name, SERVER: server.name }),
+    makeFinding('brick-down', spec, `${sentence}: ${why}`, {
+      as,
+      VOLUME: volume.name,
+      SERVER: server.name,
+      BRICK: spec,
+    }),
   ];
   if (isMissing) return find(`glusterd on ${server.name} does not know it`, 'missing');
   if (server.isFresh && seen?.fence === 'misplaced')
@@ -105,7 +110,7 @@ function findDisk(volume: Volume, subvolume: Subvolume, member: ClusterBrick): F
     isOnDisk &&
     seen.isUp === false &&
     (slot?.problem ?? null) === null &&
-    (seen.mountPoint === null ? isGoneFrom(slot, brick.path) : isEmpty(seen));
+    (seen.mountPoint === null ? slotsOf(server) !== null && isGoneFrom(slot, brick.path) : isEmpty(seen));
   const mount = seen.missingDisk ?? slot?.mountPoint ?? slotPathOf(brick.path);
   const details = { VOLUME: volume.name, SERVER: server.name, BRICK: spec, MOUNT: mount };
   const findings: Finding[] = [];
@@ -179,7 +184,7 @@ function slotOfSwapped({ brick: { path }, server, seen }: ClusterBrick): Slot | 
   const own = slotOf(server, path);
   if (!own?.entries?.some((name) => name !== 'lost+found') || !isGoneFrom(own, path)) return undefined;
   const name = entryFor(own, path);
-  return seenIn(server.state.report.sections.slots)?.find(
+  return slotsOf(server)?.find(
     (slot) =>
       slot.entries?.includes(name) &&
       !server.bricks.some((each) => isWithin(each.path, `${slot.path}/${name}`)),
@@ -193,11 +198,16 @@ function mountAround({ filesystems }: ClusterServer, path: string): string | und
 }
 
 /** The innermost slot that contains `path`. Deeper in a root slot, `path` may belong to an unmounted disk. */
-function slotOf({ state }: ClusterServer, path: string): Slot | undefined {
-  const around = (seenIn(state.report.sections.slots) ?? []).filter((slot) =>
+function slotOf(server: ClusterServer, path: string): Slot | undefined {
+  const around = (slotsOf(server) ?? []).filter((slot) =>
     isRootSlot(slot) ? slotPathOf(path) === slot.path : isWithin(path, slot.path),
   );
   return around.sort((a, b) => b.path.length - a.path.length)[0];
+}
+
+/** Null if they are unread. */
+function slotsOf({ state }: ClusterServer): readonly Slot[] | null {
+  return seenIn(state.report.sections.slots) ?? null;
 }
 
 /** Mortar's own figures are those of the filesystem, so only what clients see is wrong. */
