@@ -98,7 +98,7 @@ export const slowLabTests = {
     ['lab/resilience/endurance', 600, 'turn', 'privileged/orders/ retry-and-timeout advance- privileged/gluster/ volume-reports machinery/endurance/'],
     ['lab/resilience/planted-bugs', 1500, 'long', 'machinery/endurance/'],
     ['lab/resilience/power-cuts', 600, 'long', 'crash'],
-    ['lab/resilience/returning-bricks', 500, 'turn', 'work/crash/ report/fence heal-crashes'],
+    ['lab/resilience/returning-bricks', 780, 'turn', 'work/crash/ report/fence heal-crashes'],
     ['lab/self-tests/endurance-judge', 1, 'turn', 'machinery/endurance/'],
     ['lab/self-tests/gluster-contract', 260, 'turn', 'test/simulation/gluster/'],
     ['lab/self-tests/process-identity', 1, 'turn', 'machinery/host/'],

@@ -182,7 +182,12 @@ for (const distribution of triedDistributions()) {
           const { status, findings } = await mortar.get('/v1/health');
           for (const { code, subject, command } of findings)
             if (command?.text.startsWith('mortar repair') && /brick-crashed|copies-differ/.test(code))
-              await followCommand(mortar, subject, command.text);
+              // One brick can have kept a fragment of a deleted file.
+              await followCommand(
+                mortar,
+                subject,
+                command.text + (code === 'copies-differ' ? ' --discard /' : ''),
+              );
           return status === 'ok';
         },
         limitMs,

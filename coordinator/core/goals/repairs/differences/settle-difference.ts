@@ -44,9 +44,11 @@ export function settleDifference(file: DifferingFile, choices: Choices): Settled
   const readable = all.filter((each) => isReadable(each, all));
   // A link file says that its name belongs to a file on another subvolume, which may be equal on all bricks there.
   const links = all.filter(
-    ({ copy, gfid }) =>
+    ({ copy, gfid, path }) =>
       copy.isLinkFile &&
-      all.every((each) => each.gfid !== gfid || each.copy.isLinkFile || readable.includes(each)),
+      all.every(
+        (each) => each.gfid !== gfid || each.path !== path || each.copy.isLinkFile || readable.includes(each),
+      ),
   );
   const claims = all.filter(
     (each) => links.includes(each) || (readable.includes(each) && !each.copy.isLinkFile),

@@ -163,6 +163,16 @@ describe('names', () => {
       /more than 2000 names/,
     ],
     ['a link file can win', [at('/a', link, file(), link)], {}, ['2: remove a', 'gone a']],
+    [
+      'also if one brick still has the former name of its file, which would be hidden without it',
+      [
+        at('/a', link, link, fragment(5000, '1')),
+        at('/b', null, null, { ...fragment(5000, '2'), gfid: link.gfid }),
+      ],
+      { discard: ['/'] },
+      ['3: remove a', '3: remove b', 'gone a', 'gone b'],
+      dispersed,
+    ],
     ['a directory only loses by its name', rivals, {}, /--discard \/d/],
     ['and then only the losing one', rivals, { discard: ['/d'] }, ['2: remove d', 'heal d']],
     [
