@@ -68,6 +68,10 @@ for (const distribution of triedDistributions()) {
       retired.cutNetwork();
       // Its agent would end the old volume within seconds of the return.
       await retired.sh('systemctl stop mortar-agent');
+      // Until then, a retirement would be planned for a server that runs.
+      await mortar.until('its bricks to count as down', async () =>
+        (await mortar.get('/v1/health')).findings.some(({ code }: { code: string }) => code === 'brick-down'),
+      );
       await carryOut(mortar, '/v1/servers/gluster3/plans', { goal: 'retire' });
       await one.sh(forFiles('echo new | dd of=/mnt/$v/file-$i conv=fsync status=none'));
       for (const host of others) await mortar.until(`the rules of ${host.name}`, () => refuses(host));
