@@ -98,6 +98,7 @@ export const aboutBricks = {
           'Disks have changed places. Clients would write to the wrong files, so Mortar keeps the brick down.',
         remedy:
           'On SERVER, unmount each of these disks with umount -R, mount it in its own place, and name it by its UUID in /etc/fstab. Then start the bricks: mortar repair. If its own disk is lost and other bricks have its files: mortar volume replace-brick VOLUME BRICK.',
+        actions: ['replace-brick'],
       },
       offline: {
         cause: 'Its server is offline, or cut off from the network.',
