@@ -3,8 +3,8 @@
 import type { ServerName } from '../../../shared/model/names.ts';
 import { isSameBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
-import { dataBricksPerSubvolume } from '../../../shared/model/volume/volume.ts';
 import { brickSpec, type ClusterVolume } from '../cluster/cluster.ts';
+import { accessWith } from '../gates/count-copies.ts';
 import { checkAllowed, checkHostNames } from '../plans/checks/check-allowed.ts';
 import { checkDisks } from '../plans/checks/check-disks.ts';
 import { checkPlace, checkSet, holesToFit, mostHeld } from '../plans/checks/check-place.ts';
@@ -51,8 +51,8 @@ export function checkReplaceStep(step: ReplaceBrick, context: MoveContext): Viol
   if (found === undefined) return [broken(6, `${old} is not a brick of ${step.volume}`)];
   const place = placeOf(step.new);
   const isElsewhere = found.member.brick.peer !== step.oldPeer;
-  const copies = found.others.filter(({ brick, isUp }) => !brick.isArbiter && isUp === true).length;
-  const lacksCopies = volume.kind === 'distribute' || copies < dataBricksPerSubvolume(volume);
+  const up = found.others.filter(({ isUp }) => isUp === true);
+  const lacksCopies = !accessWith(volume, found.others, up).hasFiles;
   return [
     ...brokenIf(isElsewhere, 6, `${old} is on another server than the plan was written for`),
     ...checkBrickCount(volume, step.brickCount),

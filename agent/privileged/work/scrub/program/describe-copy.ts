@@ -82,7 +82,7 @@ function attributesOf({ attributes, target, status }: Entry): string {
   if (target !== null) values.push(target);
   for (const [name, value] of Object.entries(attributes))
     if (compared.test(name)) values.push(`${name}=${value}`);
-    else if (name === attribute.shardSize) values.push(value.slice(0, 16));
+    else if (name === attribute.shardSize && !isSpecial) values.push(value.slice(0, 16));
   return values.length === 0 ? '' : hash('sha256', values.sort().join('\0')).slice(0, 32);
 }
 

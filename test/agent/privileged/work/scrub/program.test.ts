@@ -160,6 +160,13 @@ describe.runIf(process.getuid?.() === 0)('a scrub', { timeout: 120_000 }, () => 
     expect(bricks.scrub().differences).toMatchObject([{ path: `/.shard/${gfid}.1`, shardOf: '/image' }]);
   });
 
+  test('compares the size in a sharded volume only for files, because no heal gives it to a FIFO', () => {
+    const bricks = bricksWith('touch image; mkfifo pipe');
+    for (const path of ['0/image', '1/image', '0/pipe', '1/pipe'])
+      bricks.setAttribute(path, 'trusted.glusterfs.shard.file-size', '00'.repeat(32));
+    expect(linesOf(bricks.scrub())).toEqual(['/image metadata [2]']);
+  });
+
   test('leaves marked names to the heal, unless no index has them', () => {
     const bricks = bricksWith(tree);
     bricks.sh(`${overwrite('1/a')}; ${overwrite('1/d/b')}; rm 1/d/e/c`);
