@@ -63,7 +63,7 @@ export function nextJob(set: SetScrubs, occasion: Occasion): ScrubJob | null {
   const { job, last, found } = set;
   const { crashed, now } = occasion;
   const mustCompare = needsComparison(crashed) && !hasAll(set.accepted, crashed);
-  if (mustCompare && !hasAll((job ?? last)?.crashes, crashed)) return lookAgain(set, occasion);
+  if (mustCompare && !hasAll((job ?? last)?.crashes, crashed)) return lookAgain(set, occasion) ?? job;
   if (job !== null) return job.reason === 'crash' && !mustCompare ? null : job;
   if (found === null && !(mustCompare && last !== null && !isProof(last))) return null;
   // A heal after a crash comes first, and may remove the differences.

@@ -1,6 +1,6 @@
 // The repair of a fenced brick proves nothing: a comparison follows it, also if its heal never ends.
 import { expect, test } from 'vitest';
-import { acceptUnproved } from '../../../../coordinator/core/scrubs/request-scrub.ts';
+import { acceptUnproved, requestScrub } from '../../../../coordinator/core/scrubs/request-scrub.ts';
 import { alikeServers } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, difference } from '../../../support/reports/scrub-results.ts';
 import { ScrubbedPool } from './scrubbed-pool.ts';
@@ -83,4 +83,11 @@ test('a difference that the heal after the repair removes ends within a minute',
   expect(pool.run().differs).toBeDefined();
   pool.finds = {};
   expect([pool.run(40).differs, pool.crashed]).toEqual([undefined, []]);
+});
+
+test('a requested scrub is not dropped between the end of a fence and the start of its brick', () => {
+  const pool = mark(crashed(), 'fenced').run();
+  expect(pool.ask((state, volume, now) => requestScrub(state, volume, false, now))).toBeNull();
+  Object.assign(mark(pool, 'mended').bricks.gluster3!, { isUp: false });
+  expect(pool.run().view().running).toMatchObject({ reason: 'request' });
 });
