@@ -14,6 +14,7 @@ import { hadTimeToReport, whyVolumesUnknown } from '../../core/cluster/unknown-v
 import { listed } from '../../core/cluster/wording.ts';
 import { awaitedHosts } from '../../core/health/awaited-servers.ts';
 import { healthOf } from '../../core/health/health-of.ts';
+import { poolWith } from '../../core/pool/pool.ts';
 import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { GroupView, viewGroup } from './group-view.ts';
@@ -103,7 +104,12 @@ function findAwaited({ state, cluster, findings, now }: Current): string[] {
     isEarly(code) && severity === 'info' && mutedUntil === null ? subject : [],
   );
   const dead = new Set(findings.flatMap(({ code, subject }) => (code === 'server-dead' ? subject : [])));
-  return [...new Set([...known, ...unheard])].filter(
+  // The findings are those of the last activation, which may be older than the first report.
+  const first = hadTimeToReport(state, now) ? null : cluster.servers.find(({ gluster }) => gluster)?.gluster;
+  const unjudged = (first ? poolWith(cluster, first.uuid) : []).flatMap(({ name, server }) =>
+    server === null && !findings.some(({ subject }) => subject === name) ? name : [],
+  );
+  return [...new Set([...known, ...unheard, ...unjudged])].filter(
     (name) => name !== state.intent.maintenance?.server && !dead.has(name),
   );
 }

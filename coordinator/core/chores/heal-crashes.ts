@@ -39,8 +39,8 @@ export function dueCrashChores(state: State, cluster: Cluster, chores: Chores): 
     // One at a time, because each reads all others.
     const own = set.crashed.find(isFenced) ?? (isMended(set) && !isHealed(set) ? set.crashed[0] : undefined);
     const { problem } = own?.member.seen?.mending ?? {};
-    if (own === undefined || problem === null) return [];
-    const restMs = problem !== undefined ? rests.failed : isFenced(own) ? rests.unfinished : rests.usual;
+    if (own === undefined || (problem === null && isFenced(own))) return [];
+    const restMs = problem ? rests.failed : isFenced(own) ? rests.unfinished : rests.usual;
     return [mendStep(set, own)].filter((step) => isRested(step, chores, cluster.now, restMs));
   });
 }

@@ -1,6 +1,7 @@
 // "OK" needs evidence, and what is normal or planned raises nothing.
 
 import { expect, test } from 'vitest';
+import { viewHealth } from '../../../coordinator/api/views/health-view.ts';
 import { soundCondition } from '../../../coordinator/core/cluster/own-condition.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { criticalByVolume } from '../../../coordinator/core/health/critical-volumes.ts';
@@ -66,6 +67,18 @@ test('after a start without the cache, health waits for the peers of the first s
   const state = buildState(cluster, { rest: { steadySince: morning } });
   const servers = new Map([...state.servers].slice(0, 1));
   expect(await healthOf({ ...state, servers, views: new Map() })).toMatchObject({
+    status: 'warning',
+    awaitedServers: ['gluster2', 'gluster3'],
+  });
+  const first = { ...state, servers, views: new Map() };
+  const beforeActivation = {
+    state: first,
+    cluster: viewCluster(first, morning),
+    findings: [],
+    decisions: [],
+    now: morning,
+  };
+  expect(viewHealth(beforeActivation)).toMatchObject({
     status: 'warning',
     awaitedServers: ['gluster2', 'gluster3'],
   });

@@ -37,7 +37,9 @@ export const crashVerbs: { [K in CrashStep['kind']]: Verb<K, Own> } = {
 
   'settle-crash': {
     isDone: async (step, { crashes }) => crashes.of(step)?.crash === undefined,
-    async apply(step, { crashes, generations, runCommand }) {
+    async apply(step, { crashes, mendings, generations, runCommand }) {
+      // The heal of a rename parks the old name until its next round, and clients count that as a link.
+      if (crashes.of(step)?.crash?.isMended) await mendings.requestHeal(step);
       // A heal does not sync names and attributes.
       const { code, stderr } = await runCommand({ file: 'sync', args: ['-f', step.path], ...syncLimits });
       if (code !== 0)

@@ -18,6 +18,8 @@ type MendStep = StepOf<'mend-brick'>;
 export interface Mendings {
   /** Starts the repair, unless it runs. For a brick that has no fence any more, it only starts an index heal. */
   start(step: MendStep): Promise<void>;
+  /** Starts an index heal. Its errors are ignored. */
+  requestHeal(brick: Pick<Brick, 'volume'>): Promise<unknown>;
   /** Takes each look at the bricks, and adds `mending`. */
   withMendings(bricks: Brick[]): Brick[];
 }
@@ -36,7 +38,7 @@ export function createMendings(
   const isFenced = async (path: string): Promise<boolean> =>
     (await fenceOf(path, listFences(await edges.readMounts()), filesystem))?.fence === 'unproved';
   /** GlusterFS reports a failure while any brick of the volume is down, and heals the others. */
-  const requestHeal = ({ volume }: MendStep) => edges.gluster.change(['volume', 'heal', volume]);
+  const requestHeal = ({ volume }: Pick<Brick, 'volume'>) => edges.gluster.change(['volume', 'heal', volume]);
 
   async function run(step: MendStep, { runTask, pause }: JobTools<void>): Promise<void> {
     const { volume, volumeId, path, since } = step;
@@ -67,12 +69,15 @@ export function createMendings(
       else if (last?.status !== 'running' || last.input.crash !== step.crash) jobs.start(step);
     },
 
+    requestHeal: (brick) => requestHeal(brick).catch(() => null),
+
     withMendings: (bricks) =>
       bricks.map((brick) => {
         const job = jobs.of(keyOf(brick));
-        if (job === undefined || job.input.crash !== brick.crash?.id || brick.isUp) return brick;
+        if (job === undefined || job.input.crash !== brick.crash?.id) return brick;
+        // Also if it is up, because a beat of another moment may say that it is down.
         if (job.status === 'running') return { ...brick, mending: { problem: null } };
-        return job.problem === null ? brick : { ...brick, mending: { problem: job.problem } };
+        return job.problem === null || brick.isUp ? brick : { ...brick, mending: { problem: job.problem } };
       }),
   };
 }

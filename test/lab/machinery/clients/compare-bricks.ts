@@ -18,8 +18,7 @@ const listScript = `
   cd "$1"
   entries() { find . \\( -path ./.glusterfs -o -path './.glusterfs-anonymous-inode-*' \\) -prune -o "$@"; }
   { entries -printf 'kind\\0%p\\0%y %m %U %G %l\\0'
-    entries ! -type d -printf 'links\\0%p\\0%n %i\\0'
-    find . -maxdepth 2 -path './.glusterfs-anonymous-inode-*/*' ! -type d -printf 'parked\\0%p\\0%i\\0'
+    entries ! -type d -printf 'links\\0%p\\0%n\\0'
     entries -type f -printf 'size\\0%p\\0%s\\0'
     printf 'end\\0\\0\\0'
     entries -type f -print0 | xargs -0r sha256sum -z
@@ -37,17 +36,7 @@ export async function listBrick({ server, path }: PlacedBrick): Promise<BrickLis
     const name = raw.replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`);
     listing.set(name, { ...listing.get(name), [aspect]: value });
   };
-  const rows: (readonly [aspect: string, name: string, value: string])[] = [];
-  for (let aspect = next(); aspect !== 'end' && aspect !== ''; aspect = next())
-    rows.push([aspect, next(), next()]);
-  // The heal of a rename parks the old name, until the next round of the self-heal daemon.
-  const parked = rows.filter(([aspect]) => aspect === 'parked').map(([, , inode]) => inode);
-  for (const [aspect, name, value] of rows) {
-    const [links, inode] = value.split(' ');
-    if (aspect === 'links')
-      note(name, aspect, `${Number(links) - parked.filter((each) => each === inode).length}`);
-    else if (aspect !== 'parked') note(name, aspect, value);
-  }
+  for (let aspect = next(); aspect !== 'end' && aspect !== ''; aspect = next()) note(next(), aspect, next());
   next();
   next();
   for (let line = next(); line !== ''; line = next()) note(line.slice(66), 'content', line.slice(0, 64));

@@ -98,6 +98,10 @@ export async function startCrashLab(name: string, distribution: Distribution) {
 
     /** The bricks agree, and a new mount shows exactly what the client has written. */
     async expectRight(): Promise<void> {
+      // Mortar has only asked the self-heal daemon to delete the names that it has parked.
+      const parked = `find ${slot}/*/.glusterfs-anonymous-inode-* -mindepth 1 ! -type d 2>/dev/null`;
+      const untilGone = `for i in $(seq 30); do [ -n "$(${parked})" ] || break; sleep 0.5; done`;
+      await Promise.all(servers.map((server) => server.sh(untilGone)));
       const wanted = asClientsSee(await listBrick({ server: client, path: model }));
       await expectIntact(async () => {
         const problems: string[] = [];
