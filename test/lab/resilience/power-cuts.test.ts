@@ -138,7 +138,8 @@ for (const distribution of triedDistributions()) {
         };
 
         const cutAt = Math.floor(Date.now() / 1_000);
-        await setMode(isOff ? 'off' : 'plan');
+        // The repair that is to be interrupted could be over before the boot.
+        await setMode(isOff || twist === 'it crashes again' ? 'off' : 'plan');
         const stopWriting = await lab.startWriting(round, server);
         onTestFinished(stopWriting);
         if (twist === 'the coordinator is down') await mortar.stopCoordinator('SIGKILL');
@@ -146,10 +147,11 @@ for (const distribution of triedDistributions()) {
         let healthy = twist === 'the coordinator is down' ? undefined : untilHealthy(hit.length);
         if (!server.isRunning()) await server.boot();
         if (twist === 'it crashes again') {
-          await server.sh(
+          const repairing = server.sh(
             `until grep -qsa -e '--client-pid=-1[2]' /proc/[0-9]*/cmdline; do sleep 0.2; done; sleep 1`,
             { timeoutMs: limitMs },
           );
+          await Promise.all([repairing, setMode('plan')]);
           await cut();
           await server.boot();
         }

@@ -12,5 +12,6 @@ export const noCrashes: Pick<VerbEdges, 'crashes' | 'mendings' | 'generations'> 
     amend: nothing,
   },
   mendings: { start: nothing, withMendings: (bricks) => bricks },
+  requestHeal: async () => {},
   generations: { withFences: async (bricks) => bricks, renew: nothing },
 };
