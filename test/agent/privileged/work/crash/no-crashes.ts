@@ -11,7 +11,6 @@ export const noCrashes: Pick<VerbEdges, 'crashes' | 'mendings' | 'generations'> 
     change: nothing,
     amend: nothing,
   },
-  mendings: { start: nothing, withMendings: (bricks) => bricks },
-  requestHeal: async () => {},
+  mendings: { start: nothing, requestHeal: nothing, withMendings: (bricks) => bricks },
   generations: { withFences: async (bricks) => bricks, renew: nothing },
 };
