@@ -53,6 +53,11 @@ export function areHealsWrong(state: Scrubs, { volume }: ClusterVolume): boolean
   return open.length > 0 && open.every(({ healed }) => healed !== undefined);
 }
 
+/** Whether the scrub after a heal has just found doubtful differences. A heal of directories has no marks between some of its steps. */
+export function awaitsSecondLook({ last, found }: SetScrubs): boolean {
+  return last?.reason === 'heal' && last.result !== null && found !== null && found.healed === undefined;
+}
+
 /** The bricks whose heal owes a scrub, by `brickKey`. */
 export function uncheckedBricks({ scrubs }: Scrubs): string[] {
   return [...(scrubs?.values() ?? [])].flatMap(({ volumeId, sets }) =>

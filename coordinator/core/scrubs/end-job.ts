@@ -10,7 +10,7 @@ import {
 } from '../../../shared/model/volume/scrub-record.ts';
 import { type Chores, scrubSubject } from '../cluster/chore.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
-import { countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
+import { awaitsSecondLook, countUnjudged, covers, isProof, partsOf } from '../cluster/scrubs.ts';
 import type { Turn } from './scrub-turns.ts';
 
 const mostPaths = 5;
@@ -89,10 +89,13 @@ function withHealed(
   if (found === null) return null;
   const { healed: _, ...rest } = found;
   const hasShrunk = job.leastRound > 1 && found.count < (before.found?.count ?? 0);
-  const healed = job.reason === 'heal' ? before.owed?.healed : hasShrunk ? before.found?.healed : undefined;
+  const isOfHeal = job.reason === 'heal' || (job.leastRound > 1 && awaitsSecondLook(before));
+  const healed = isOfHeal ? before.owed?.healed : hasShrunk ? before.found?.healed : undefined;
   const isCertain = ({ aspects, outliers, copies }: Difference): boolean =>
     !aspects.includes('gfid') &&
-    copies.every((copy) => copy?.type === 'file') &&
+    copies.every(
+      (copy) => copy?.type === 'file' || (copy?.type === 'directory' && aspects.join() === 'version'),
+    ) &&
     outliers.length > 0 &&
     outliers.every((at) => healed?.includes(at));
   return healed && result.differing > 0 && result.differences.every(isCertain) ? { ...rest, healed } : rest;

@@ -4,7 +4,7 @@ import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Extent, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
-import { covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
+import { awaitsSecondLook, covers, isProof, partsOf, scrubId } from '../cluster/scrubs.ts';
 import { awaitsHeal, type CrashedSet, isMended, windowStart } from '../redundancy/crashed-bricks.ts';
 import { isRepairing, repairsDifferences } from './scrub-turns.ts';
 
@@ -134,9 +134,11 @@ function repairsFiles(record: PlanRecord): boolean {
   return repairsDifferences(record) || record.plan.steps.some(({ kind }) => kind === 'repair-files');
 }
 
-function restOf({ last, found }: SetScrubs, { crashed, plans }: Occasion): readonly [number, number] {
+function restOf(set: SetScrubs, { crashed, plans }: Occasion): readonly [number, number] {
+  const { last, found } = set;
   if (!last?.result) return crashed === undefined ? rests.withoutLists : rests.failedAfterCrash;
   if (plans.some((record) => repairsDifferences(record) && isUnderWay(record.status))) return rests.repaired;
+  if (awaitsSecondLook(set)) return rests.unjudged;
   // The heal after the repair of a brick renames directories, and has no marks between some of its steps.
   if (last.reason === 'crash' && crashed !== undefined && isMended(crashed)) return rests.unjudged;
   return last.result.differing > 0 && found !== null ? rests.differing : rests.unjudged;

@@ -6,7 +6,7 @@ import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { OwedScrub, ScrubJob, SetScrubs } from '../../../shared/model/volume/scrub-record.ts';
 import { isUnavailable } from '../cluster/brick-port.ts';
 import type { ClusterBrick, ClusterVolume, Subvolume } from '../cluster/cluster.ts';
-import { covers } from '../cluster/scrubs.ts';
+import { awaitsSecondLook, covers } from '../cluster/scrubs.ts';
 import { lateBy } from '../cluster/server-clock.ts';
 import { isBehind } from '../gates/count-copies.ts';
 import { newJob, type Occasion } from './next-job.ts';
@@ -49,7 +49,7 @@ export function withOwedScrub(
     return isSameJson(next, owed) ? set : { ...set, job, owed: next };
   }
   if (owed === undefined) return set;
-  if (owed.backAt !== undefined) return isPaid(set, owed) ? rest : set;
+  if (owed.backAt !== undefined) return isPaid(set, owed) && !awaitsSecondLook(set) ? rest : set;
   return bricks.every(({ isUp }) => isUp === true) ? { ...set, owed: { ...owed, backAt: now } } : set;
 }
 

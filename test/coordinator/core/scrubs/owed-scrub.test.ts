@@ -9,7 +9,7 @@ import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import type { Difference } from '../../../../shared/model/report/scrub.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
-import { fragment } from '../../../support/reports/differing-copies.ts';
+import { directory, fragment } from '../../../support/reports/differing-copies.ts';
 import { clusterWith, difference } from '../../../support/reports/scrub-results.ts';
 import { ScrubbedPool } from './scrubbed-pool.ts';
 
@@ -81,9 +81,14 @@ test('an operator can cancel it', () => {
 
 const copies = [fragment(5000, '2'), fragment(5000, '2'), fragment(5000, '2', 512)];
 const torn = (change: Partial<Difference> = {}) => difference('/a', { aspects: ['size'], copies, ...change });
+const behind = difference('/d', {
+  aspects: ['version'],
+  copies: ['2', '2', '1'].map((version) => directory({ version })),
+});
 
 test.each<[string, boolean, Difference[]]>([
   ['a wrong fragment on the healed brick', true, [torn()]],
+  ['the version of a directory there too', true, [torn(), behind]],
   ['a wrong one on another brick too', false, [torn(), torn({ outliers: [0] })]],
   ['one that cannot be named', false, [torn({ outliers: [] })]],
   ['a name that a brick lacks', false, [torn({ aspects: ['name'], copies: copies.with(2, null as never) })]],
@@ -126,3 +131,14 @@ test.each([false, true])(
     expect(pool.run(20).tasks()).toEqual(isOnlyBusy ? [] : scrub);
   },
 );
+
+test('a doubtful difference gets a second look soon, after which the others are certain', () => {
+  const pool = afterOutage();
+  const isCertain = () => areHealsWrong(pool.state(), viewCluster(pool.state(), pool.now).volumes[0]!);
+  pool.finds = { differences: [torn(), { ...behind, outliers: [] }] };
+  expect([pool.run().differs !== undefined, isCertain()]).toEqual([true, false]);
+  pool.finds = { differences: [torn()] };
+  expect([pool.run(25).differs !== undefined, isCertain()]).toEqual([true, true]);
+  pool.finds = {};
+  expect(healthOf(pool.scrub().run(60).findings)).toBe('ok');
+});
