@@ -29,7 +29,8 @@ export function advanceJob(
   const { job } = set;
   if (job === null) return set;
   const stage = scrubStage(partsOf(subvolume, job.id), job.leastRound);
-  if (stage.task === null) return withResult(set, job, stage.result, { now, turn });
+  if (stage.task === null)
+    return withResult(set, job, stage.result, now, turn?.volume.volume.redundancyCount ?? 0);
   const isWaiting = turn?.whyWaits !== null;
   const { pausedAt, ...going } = job;
   const isPaused = isWaiting && !turn?.isQueued;
@@ -63,12 +64,12 @@ function withResult(
   set: SetScrubs,
   job: ScrubJob,
   reported: ScrubResult,
-  { now, turn }: { now: number; turn: Turn | undefined },
+  now: number,
+  redundancy: number,
 ): SetScrubs {
   const { suspects: _, differences: __, ...result } = reported;
   const last = { ...job, endedAt: now, result, problem: null };
-  const judged = withHealed(foundAfter(set.found, job, reported), set, job, reported);
-  const found = withoutOutvoted(judged, turn?.volume.volume.redundancyCount ?? 0);
+  const found = withHealed(foundAfter(set.found, job, reported), set, job, reported, redundancy);
   if (found !== null || !isProof(last)) return { ...set, job: null, last, found };
   // A look at the former differences says nothing new about all other names.
   const at = job.leastRound > 1 ? (job.readAt ?? now) : now;
@@ -85,27 +86,23 @@ function withHealed(
   before: SetScrubs,
   job: ScrubJob,
   result: ScrubResult,
+  redundancy: number,
 ): Found | null {
   if (found === null) return null;
   const { healed: _, ...rest } = found;
   const hasShrunk = job.leastRound > 1 && found.count < (before.found?.count ?? 0);
   const isOfHeal = job.reason === 'heal' || (job.leastRound > 1 && awaitsSecondLook(before));
   const healed = isOfHeal ? before.owed?.healed : hasShrunk ? before.found?.healed : undefined;
+  // Healed fragments have no vote, so the other bricks alone must have the files.
+  if (healed === undefined || healed.length > redundancy) return rest;
   const isCertain = ({ aspects, outliers, copies }: Difference): boolean =>
     !aspects.includes('gfid') &&
     copies.every(
       (copy) => copy?.type === 'file' || (copy?.type === 'directory' && aspects.join() === 'version'),
     ) &&
     outliers.length > 0 &&
-    outliers.every((at) => healed?.includes(at));
-  return healed && result.differing > 0 && result.differences.every(isCertain) ? { ...rest, healed } : rest;
-}
-
-/** Healed fragments have no vote, so the other bricks alone must have the files. */
-function withoutOutvoted(found: Found | null, redundancy: number): Found | null {
-  if (found?.healed === undefined || found.healed.length <= redundancy) return found;
-  const { healed: _, ...rest } = found;
-  return rest;
+    outliers.every((at) => healed.includes(at));
+  return result.differing > 0 && result.differences.every(isCertain) ? { ...rest, healed } : rest;
 }
 
 function foundAfter(before: Found | null, job: ScrubJob, result: ScrubResult): Found | null {

@@ -138,8 +138,8 @@ function restOf(set: SetScrubs, { crashed, plans }: Occasion): readonly [number,
   const { last, found } = set;
   if (!last?.result) return crashed === undefined ? rests.withoutLists : rests.failedAfterCrash;
   if (plans.some((record) => repairsDifferences(record) && isUnderWay(record.status))) return rests.repaired;
-  if (awaitsSecondLook(set)) return rests.unjudged;
-  // The heal after the repair of a brick renames directories, and has no marks between some of its steps.
-  if (last.reason === 'crash' && crashed !== undefined && isMended(crashed)) return rests.unjudged;
+  // The repair of a brick is followed by a heal, too.
+  const isAfterRepair = last.reason === 'crash' && crashed !== undefined && isMended(crashed);
+  if (isAfterRepair || awaitsSecondLook(set)) return rests.unjudged;
   return last.result.differing > 0 && found !== null ? rests.differing : rests.unjudged;
 }
