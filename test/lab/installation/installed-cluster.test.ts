@@ -98,10 +98,9 @@ describeLab('three servers with the packages', () => {
       );
     const settings = Object.entries(policy).map(([key, value]) => `--set ${key}=${value}`);
     await first.sh(`mortar policy films ${settings.join(' ')}`);
-    // The growth waits until all servers have one release, however long that takes. So the files must fit without it.
     const program = '/usr/lib/mortar/bin/node /usr/local/lib/writer.ts';
     await first.sh(
-      `systemd-run --quiet --unit=clients sh -c '${program} write ${mountPoint} /var/tmp/films.jsonl ${280 * mebibyte} ${3 * mebibyte} >/var/tmp/written'`,
+      `systemd-run --quiet --unit=clients sh -c '${program} write ${mountPoint} /var/tmp/films.jsonl ${350 * mebibyte} ${6 * mebibyte} >/var/tmp/written'`,
     );
     await waitFor('a growth to begin', planLimitMs, async () =>
       (await plans()).some(({ status }) => status === 'running'),
