@@ -86,6 +86,7 @@ export const slowLabTests = {
     ['lab/remedies/move-states', 150, 'turn', 'half-moved work/copies/'],
     ['lab/remedies/all-servers-cut', 420, 'turn', 'work/copies/ repairs/differences/ core/scrubs/'],
     ['lab/remedies/differing-copies', 420, 'turn', 'work/copies/ repairs/differences/ level-copies'],
+    ['lab/remedies/dispersed-directories', 240, 'turn', 'copies/heal-names level-times'],
     ['lab/remedies/healed-sizes', 180, 'turn', 'copies/shards heal-entries directory-times split-files settle-file'],
     ['lab/remedies/only-copies', 300, 'turn', 'work/copies/ file-repairs repair-files'],
     ['lab/remedies/saved-copies', 270, 'turn', 'saved'],

@@ -6,7 +6,7 @@ import { describeTree, restoreSaved } from '../machinery/clients/saved-copies.ts
 import { describeLab } from '../machinery/describe-lab.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, startMortarLab } from '../mortar.ts';
-import { createVolume, dispersedVolume, type FileVolume, filePrelude, mountAgain } from './file-volumes.ts';
+import { createVolume, dispersedVolume, type FileVolume, mountAgain } from './file-volumes.ts';
 import {
   awaitVerdict,
   expectEqualBricks,
@@ -15,19 +15,9 @@ import {
   triedVolumes,
   tryRepair,
 } from './level-volume.ts';
+import { plantingPrelude } from './plant-differences.ts';
 
 const volumes = triedVolumes();
-
-/** `on PATH` prints the copies on this server, `spoil PATH TEXT` overwrites bytes, and `lose PATH` deletes as a crash would. */
-const prelude = (name: string): string => `${filePrelude}
-on() { find /bricks/b1/${name}-?/$1 -maxdepth 0 ! -perm 1000 2>/dev/null || true; }
-spoil() { printf $2 | dd of="$(on $1)" bs=1 seek=100 conv=notrunc status=none; }
-lose() {
-  for copy in $(on $1 | xargs -rI{} find {} -depth); do
-    gfid=$(getfattr -h -e hex -n trusted.gfid $copy 2>/dev/null | sed -En 's/.*=0x(..)(..)(.{4})(.{4})(.{4})(.{4})(.{12})/\\1\\/\\2\\/\\1\\2\\3-\\4-\\5-\\6-\\7/p')
-    rm -d $copy $(echo $copy | cut -d/ -f1-4)/.glusterfs/$gfid
-  done
-}`;
 
 const files = `mkdir -p d/tree/deep; cd d; odd=$(printf 'odd\\377')
   for file in byte short missing owner linked triple only unwanted busy tree/1 tree/deep/2 $odd; do fill $file 20000 >$file; own $file; done
@@ -37,7 +27,7 @@ for (const distribution of triedDistributions()) {
   describeLab(`differing copies on ${distribution}`, () => {
     let mortar: MortarLab;
     const on = (server: number, { name }: FileVolume, script: string): Promise<string> =>
-      mortar.lab.server(server).sh(`${prelude(name)}\n${script}`, { timeoutMs: 300_000 });
+      mortar.lab.server(server).sh(`${plantingPrelude(name)}\n${script}`, { timeoutMs: 300_000 });
     const seen = ({ name }: FileVolume, path: string): Promise<string> =>
       describeTree(mortar.lab.server(1), `/mnt/${name}/${path}`);
 

@@ -1,7 +1,6 @@
 // Has GlusterFS heal the repaired names of one subvolume, and proves the result on each brick and through a new mount. A lookup creates a
 // name where it is missing, and its heal takes the largest of unmarked copies. So a name is only looked up if no unsaved copy can lose.
 import { posix } from 'node:path';
-import { compareText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import { minuteMs } from '../../../../shared/lib/time.ts';
 import {
@@ -9,18 +8,18 @@ import {
   type LevelName,
   mostNamesInTree,
 } from '../../../../shared/model/plan/level-copies.ts';
-import { attribute, fragmentCounters, isLinkFile, numberAttribute } from '../../brick/attributes.ts';
-import { setAttribute } from '../../brick/system-calls.ts';
+import { isLinkFile } from '../../brick/attributes.ts';
 import type { GraphBrick } from '../../gluster/parse-client-graph.ts';
 import { withoutQuorum } from '../../mount/fresh-mounts.ts';
 import { partsAt } from '../../mount/volume-graph.ts';
 import type { Applied } from '../verb.ts';
 import { checkLookup, type KeptName } from './check-lookup.ts';
 import { type Comparer, createComparer } from './executor/compare-copies.ts';
-import { forEachName, versionOf, withMounted } from './executor/copy.ts';
+import { forEachName, withMounted } from './executor/copy.ts';
 import { type Healing, healCopies, lookUpInSet } from './executor/heal-copies.ts';
 import { firstOf, leave, leftOf, problemsOf, tryEach, valuesOf } from './executor/results.ts';
 import { setOf, type Work } from './executor/work.ts';
+import { makeHealable } from './make-healable.ts';
 import { proveNames } from './prove-names.ts';
 
 /** Then the order is repeated. */
@@ -41,10 +40,11 @@ export async function healNames(step: LevelCopies, work: Work): Promise<Applied>
         .map((name) => [name.path, name]),
     ).values(),
   ];
-  if (isDispersed) for (const { path } of names) await makeReadable(path, work);
   const healing: Healing<KeptName> = {
     endsAt,
     async start(waiting) {
+      // Errors show in the comparison that follows.
+      if (isDispersed) await tryEach(waiting, (name) => makeHealable(name, work));
       const paths = waiting.map(({ path }) => path);
       await lookUpInSet(paths, isDispersed ? [] : [withoutQuorum(work.own.subvolume)], work);
       if (!isDispersed) await work.requestHeal();
@@ -111,28 +111,6 @@ async function expectNoRemains(directory: string, work: Work): Promise<void> {
   }
 }
 
-/**
- * A directory of which too few bricks have one version cannot even be asked for its heal. That heal merges the names of all bricks, but
- * leaves the second half of the version, which counts changes of metadata.
- */
-async function makeReadable(path: string, work: Work): Promise<void> {
-  const copies: { client: string; version: string }[] = [];
-  for (const { client } of setOf(work))
-    await withMounted(client, { path }, work, (copy) => {
-      if (copy.stats.isDirectory()) copies.push({ client, version: versionOf(copy) });
-    });
-  const groups = [...Map.groupBy(copies, ({ version }) => version).values()];
-  if (groups.some(({ length }) => length >= work.needed)) return;
-  copies.sort((a, b) => compareText(b.version, a.version));
-  const newest = copies[0]?.version ?? '';
-  for (const [at, { client, version }] of copies.entries()) {
-    const aligned = at < work.needed ? newest : withMetadataCounter(version, newest);
-    await withMounted(client, { path }, work, ({ descriptor }) =>
-      setAttribute(descriptor, attribute.fragmentVersion, aligned),
-    );
-  }
-}
-
 /** Null unless the brick has such a directory. */
 async function namesIn(path: string, { client }: GraphBrick, { rootOf }: Work): Promise<Set<string> | null> {
   const names = new Set<string>();
@@ -140,8 +118,4 @@ async function namesIn(path: string, { client }: GraphBrick, { rootOf }: Work): 
     if (names.add(name).size > mostInDirectory) leave('it has too many entries');
   });
   return isDirectory ? names : null;
-}
-
-function withMetadataCounter(version: string, source: string): string {
-  return numberAttribute(fragmentCounters(version).data) + numberAttribute(fragmentCounters(source).metadata);
 }
