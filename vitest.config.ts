@@ -208,8 +208,8 @@ export default defineConfig({
         test: {
           name: 'lab',
           include: filesOf('lab'),
-          // Each has a lab of its own, and often waits for its servers. On two cores, five are no faster than four.
-          maxWorkers: 4,
+          // Each has a lab of its own. With more, two cores starve the work that yields to clients, such as scrubs.
+          maxWorkers: 2,
           globalSetup: labBundles,
           ...labSettings,
           sequence: { groupOrder: 3 },

@@ -21,7 +21,7 @@ export const lanesByStage: readonly (readonly Lane[])[] = [
     { projects: ['browser', 'main-path', 'lab-alone'], width: 1, load: 0.7 },
   ],
   [
-    { projects: ['lab'], width: 4, load: 0.5, isBatch: true },
+    { projects: ['lab'], width: 2, load: 0.7, isBatch: true },
     { projects: ['lab-waiting', 'lab-shared'], width: 1, load: 0.3, isBatch: true },
   ],
   [{ projects: ['lab-virtual'], width: 1, load: 2 }],

@@ -5,7 +5,7 @@ import { estimateSeconds } from './lanes.ts';
 import type { TestFile } from './list-tests.ts';
 
 /** The usual duration of the gate after `npm test`. */
-export const gateSeconds = 25 * 60;
+export const gateSeconds = 40 * 60;
 
 const inMain: readonly Tier[] = ['main', 'main+turn'];
 const inTurn: readonly Tier[] = ['turn', 'main+turn'];
