@@ -2,6 +2,7 @@
 // too many bricks. Until then, a dispersed set survives no further outage. Replicas can wait, unless a repair has requested their heal.
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { type StepOf, startsHeals } from '../../../shared/model/plan/step.ts';
+import { type Difference, mostDifferences } from '../../../shared/model/report/scrub.ts';
 import { type ChoreStep, type Chores, isRested, subjectOf } from '../cluster/chore.ts';
 import { bricksOf, type Cluster, type ClusterVolume } from '../cluster/cluster.ts';
 import { openPlansFor } from '../cluster/plan-index.ts';
@@ -59,9 +60,23 @@ function canRequestHeal(whole: ClusterVolume): boolean {
 /** A copy whose times were set would look like the newest to `--keep newest`. */
 function mayNeedChoice(state: State, volume: ClusterVolume): boolean {
   return (
-    differencesOf(state, volume).length > 0 ||
+    !differencesOf(state, volume).every(({ differences }) => needNoChoice(differences, volume)) ||
     crashedSetsOf(volume).some(({ survivors }) => survivors.length === 0)
   );
+}
+
+/** A scrub also finds the directories that wait for this help. If enough copies have one owner and mode, these win anyway. */
+function needNoChoice(differences: readonly Difference[], { volume }: ClusterVolume): boolean {
+  const isDecided = ({ copies }: Difference): boolean => {
+    const keys = copies.map((copy) => `${copy?.mode} ${copy?.uid} ${copy?.gid} ${copy?.attributes}`);
+    const votes = Map.groupBy(keys, (key) => key).values();
+    return (
+      copies.every((copy) => copy?.type === 'directory' && copy.gfid === copies[0]?.gfid) &&
+      votes.some(({ length }) => length >= volume.disperseCount - volume.redundancyCount)
+    );
+  };
+  const isWholeList = differences.length > 0 && differences.length < mostDifferences;
+  return volume.kind === 'disperse' && isWholeList && differences.every(isDecided);
 }
 
 function resumeSteps({ volume: { name, id, kind }, subvolumes }: ClusterVolume): StepOf<'resume-heals'>[] {

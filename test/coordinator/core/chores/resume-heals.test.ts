@@ -64,6 +64,16 @@ test('no times change while an operator may have to choose among the copies', ()
   ).toEqual([]);
 });
 
+test.each([
+  [[0o751, 0o751, 0o755], 1],
+  [[0o751, 0o700, 0o755], 0],
+])('a directory that a scrub has found with the modes %j gets %i orders', (modes, count) => {
+  const found = difference('/a');
+  const copies = modes.map((mode) => ({ ...found.copies.find(Boolean)!, type: 'directory' as const, mode }));
+  const result = scrubResult({ differences: [{ ...found, copies }] });
+  expect(due(scrubbed(waiting(dispersed), { result }))).toHaveLength(count);
+});
+
 test('replicas get it only while a repair awaits its end', () => {
   const state = waiting();
   const record = approveRepair(state, previewRepair(state, 'heals-waiting', 'vol1'));
