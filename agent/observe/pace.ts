@@ -72,8 +72,11 @@ function during(hasTrouble: boolean): number {
   return hasTrouble ? troublePeriodMs : never;
 }
 
-function isTaskRunning({ volumes }: Gluster): boolean {
-  return volumes.some(({ rebalance }) => isTaskActive(rebalance.status));
+function isTaskRunning({ volumes, moves = [] }: Gluster): boolean {
+  return (
+    volumes.some(({ rebalance }) => isTaskActive(rebalance.status)) ||
+    moves.some(({ status }) => status === 'running')
+  );
 }
 
 function isUnsettled(gluster: Gluster): boolean {

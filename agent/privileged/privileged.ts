@@ -73,6 +73,7 @@ import { openHalfMovedSearch } from './work/half-moved/half-moved-search.ts';
 import { createHealInspector } from './work/heals/heal-inspector.ts';
 import { readKeptHandles, watchHolds } from './work/hold/holds.ts';
 import { createLockLister } from './work/locks/lock-lister.ts';
+import { openMoves } from './work/moves/moves.ts';
 import { createComparisons } from './work/replication/comparisons.ts';
 import { createSavedLister } from './work/saved/list-parts.ts';
 import { startScanner } from './work/scan/scanner.ts';
@@ -166,6 +167,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       disks,
       slots,
       censuses,
+      moves: await openMoves(host),
       waste,
       crashes,
       mendings: createMendings({ ...host, gluster }, crashes),
@@ -230,6 +232,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(checkTls)
             .then(halfMoved.withMoves)
             .then(censuses.withCensuses)
+            .then(step.moves.withMoves)
             .then(scrubs.withScrubs)
             .then(withHolds),
         clock,
@@ -244,6 +247,7 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(crashes.withCrashes)
             .then(step.generations.withFences)
             .then(step.mendings.withMendings)
+            .then(step.moves.settleOpen)
             .then(holdCrashedHeals)
             .then(inspector.withHeals)
             .then(lockLister.withLocks)

@@ -1,131 +1,115 @@
-// How long one subvolume stays below its threshold while the other has space: Mortar in mode auto beside `gluster volume rebalance start`,
-// which is typed at the moment of the crossing. Both move the same files in one lab, in turn, hold set to 0.
-import { defaultPolicy, type Policy } from '../../shared/model/policy/policy.ts';
-import { eagerPolicy } from '../lab/machinery/cluster/eager-policy.ts';
+// How fast a full subvolume is relieved: a rebalance of Mortar beside `gluster volume rebalance start`. Both move the same files in one
+// lab, in turn, on a volume whose layout has been fixed since its expansion. The time begins with the request.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { makeVolume } from '../lab/machinery/cluster/volume.ts';
 import type { Server } from '../lab/machinery/servers/server.ts';
 import { unmount } from '../lab/machinery/servers/unmount.ts';
-import { type MortarLab, planLimitMs, startMortarLab } from '../lab/mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported } from '../lab/mortar.ts';
 import type { Bench, BenchRow } from './bench.ts';
 import { medianOf, withoutGoals } from './bench.ts';
 
-const runs = 7;
-const shortRuns = 1;
+const runs = 3;
 const mebibyte = 1024 ** 2;
 const slot = '/bricks/b1';
-const fileBytes = 4 * mebibyte;
-const thresholdPercent = 30;
-const mostTimes = 1.2;
+/** Mortar moves no file that is younger. */
+const coldMs = 61_000;
 
-const policy: Policy = {
-  ...eagerPolicy(2),
-  level: { ...defaultPolicy.level, freePercent: thresholdPercent },
-  target: { freePercent: thresholdPercent + 10 },
-  balance: { ...defaultPolicy.balance, mode: 'auto' },
-};
-
-interface Relief {
-  /** From the write that crosses the threshold until the brick is above it again. */
-  readonly ms: number;
-  readonly movedMebibytes: number;
+interface Load {
+  readonly what: string;
+  /** A script that fills the working directory. */
+  readonly files: string;
+  readonly goal: string;
+  readonly mostTimes: number;
 }
+
+/** The subvolume has 960 MiB, and about half of its files may leave it. The clock stops when it has gained this much. */
+const freedMebibytes = 288;
+
+const loads: readonly Load[] = [
+  {
+    what: '30% of a subvolume is free, with mixed files',
+    files: `head -c 16M /dev/urandom >/run/large; for n in $(seq 50); do mkdir $n; cp /run/large $n/large$n
+      head -c 640K /dev/urandom | split -b 16K - $n/small; done`,
+    goal: 'at most 0.25 times as long',
+    mostTimes: 0.25,
+  },
+  {
+    what: '30% of a subvolume is free, with large files',
+    files: 'head -c 16M /dev/urandom >/run/large; for n in $(seq 52); do cp /run/large large$n; done',
+    goal: 'at least 0.7 times the rate',
+    mostTimes: 1 / 0.7,
+  },
+];
 
 export const balance: Bench = {
   name: 'balance',
-  question: 'How long is a subvolume below its threshold while another has space, and how much is moved?',
+  question: 'How long does a rebalance take to relieve a full subvolume?',
   async run(say, isShort) {
     const mortar = await startMortarLab({
-      ...{ name: 'bench-balance', servers: 2, slots: [slot], diskSizeBytes: 400 * mebibyte, say },
+      name: 'bench-balance',
+      servers: 2,
+      slots: [slot],
+      diskSizeBytes: 1024 * mebibyte,
+      say,
     });
     try {
-      const byMortar: Relief[] = [];
-      const byHand: Relief[] = [];
-      for (let run = 1; run <= (isShort ? shortRuns : runs); run += 1) {
-        byHand.push(await relieve(mortar, `hand${run}`, false));
-        byMortar.push(await relieve(mortar, `mortar${run}`, true));
-        say(`  run ${run}: ${JSON.stringify({ byHand: byHand.at(-1), byMortar: byMortar.at(-1) })}`);
+      const rows: BenchRow[] = [];
+      for (const [at, load] of loads.slice(0, isShort ? 1 : undefined).entries()) {
+        const [byMortar, byHand]: [number[], number[]] = [[], []];
+        for (let run = 1; run <= (isShort ? 1 : runs); run += 1) {
+          byHand.push(await relieve(mortar, `hand${at}-${run}`, load, false));
+          byMortar.push(await relieve(mortar, `mortar${at}-${run}`, load, true));
+          say(`  ${load.what}, run ${run}: ${byMortar.at(-1)} ms, by hand ${byHand.at(-1)} ms`);
+        }
+        rows.push(rowOf(load, byMortar, byHand));
       }
-      const { time, moved } = rowsOf(byMortar, byHand);
-      // On both sides a run takes from 2 to 12 s, so only the full form can compare the times.
-      return isShort ? withoutGoals([moved]) : [time, moved];
+      return isShort ? withoutGoals(rows) : rows;
     } finally {
       await mortar.stop();
     }
   },
 };
 
-function rowsOf(byMortar: readonly Relief[], byHand: readonly Relief[]): Record<'time' | 'moved', BenchRow> {
-  const row = (what: string, unit: string, figureOf: (relief: Relief) => number) => {
-    const samples = { unit, values: byMortar.map(figureOf) };
-    const besides = {
-      what: 'gluster volume rebalance start',
-      samples: { unit, values: byHand.map(figureOf) },
-    };
-    return { what, samples, besides, times: medianOf(samples) / medianOf(besides.samples) };
-  };
-  const { times, ...time } = row('below the threshold', 'ms', ({ ms }) => ms);
-  const { times: share, ...moved } = row('moved', 'MiB', ({ movedMebibytes }) => movedMebibytes);
-  return {
-    time: { ...time, goal: { sentence: `at most ${mostTimes} times as long`, isMet: times <= mostTimes } },
-    moved: { ...moved, goal: { sentence: 'no more', isMet: share <= 1 } },
-  };
+function rowOf({ what, goal, mostTimes }: Load, byMortar: number[], byHand: number[]): BenchRow {
+  const samples = { unit: 'ms', values: byMortar };
+  const besides = { what: 'gluster volume rebalance start', samples: { unit: 'ms', values: byHand } };
+  const isMet = medianOf(samples) / medianOf(besides.samples) <= mostTimes;
+  return { what, samples, besides, goal: { sentence: goal, isMet } };
 }
 
-/** Fills one of two bricks until it crosses the threshold. Then Mortar moves its files if `isAuto`, else a command that is typed at once. */
-async function relieve(mortar: MortarLab, name: string, isAuto: boolean): Promise<Relief> {
-  const [first, second] = mortar.lab.servers as [Server, Server];
+/** Returns the time in ms. */
+async function relieve(
+  mortar: MortarLab,
+  name: string,
+  { files }: Load,
+  isByMortar: boolean,
+): Promise<number> {
+  const [first] = mortar.lab.servers as [Server];
+  const plans = `/v1/volumes/${name}/plans`;
   const { mountPoint } = await makeVolume([first], { name, shape: 'distribute', slot });
-  // Existing directories do not use the second brick, so all files are on the first.
-  await first.sh(`mkdir ${mountPoint}/files
-    gluster --mode=script volume add-brick ${name} ${second.name}:${slot}/${name}-2`);
-  await mortar.until('both bricks to be known', async () => {
-    const { subvolumes } = await mortar.get(`/v1/volumes/${name}`);
-    const known = subvolumes.filter(
-      ({ freePercent }: { freePercent: number | null }) => freePercent !== null,
+  await first.sh(`cd ${mountPoint}; ${files}; sync -f ${slot}`, { timeoutMs: 600_000 });
+  const cold = sleep(isByMortar ? coldMs : 0);
+  await first.sh(`gluster --mode=script volume add-brick ${name} gluster2:${slot}/${name}-2`);
+  await untilReported(mortar, name, 2);
+  await carryOut(mortar, plans, { goal: 'rebalance', layoutOnly: true });
+  await cold;
+
+  const free = `$(df --output=avail --block-size=1M ${slot} | tail -n 1)`;
+  const beganAt = performance.now();
+  const relieved = first
+    .sh(`goal=$((${free} + ${freedMebibytes})); until [ ${free} -ge $goal ]; do sleep 0.1; done`, {
+      timeoutMs: 600_000,
+    })
+    .then(() => performance.now() - beganAt);
+  if (isByMortar) await carryOut(mortar, plans, { goal: 'rebalance' });
+  else
+    await first.sh(
+      `gluster volume rebalance ${name} start; while gluster volume rebalance ${name} status | grep -q 'in progress'; do sleep 2; done`,
+      { timeoutMs: 600_000 },
     );
-    return known.length === 2;
-  });
-  if (isAuto) {
-    const { status, body } = await mortar.send('PUT', `/v1/volumes/${name}/policy`, policy);
-    if (status !== 200) throw new Error(JSON.stringify(body));
-  }
-  const free = `$(df --output=avail --block-size=1 ${slot} | tail -n 1)`;
-  const size = `$(df --output=size --block-size=1 ${slot} | tail -n 1)`;
-  const isAbove = `[ $((100 * ${free})) -gt $((${thresholdPercent} * ${size})) ]`;
-  const crossedAt = Number(
-    await first.sh(`number=0
-      while ${isAbove}; do
-        head -c ${fileBytes} /dev/urandom >${mountPoint}/files/$number; number=$((number + 1))
-      done
-      date +%s%3N`),
-  );
-  const relievedAt = first.sh(`until ${isAbove}; do sleep 0.05; done; date +%s%3N`).then(Number);
-  const movedBytes = await (isAuto ? awaitRebalance : rebalanceByHand)(mortar, name);
-  const ms = (await relievedAt) - crossedAt;
+  const ms = Math.round(await relieved);
   await first.sh(`${unmount(mountPoint)}
     gluster --mode=script volume stop ${name} && gluster --mode=script volume delete ${name}`);
   for (const server of mortar.lab.servers) await server.sh(`rm -rf ${slot}/${name}-*`);
-  return { ms, movedMebibytes: movedBytes / mebibyte };
-}
-
-async function rebalanceByHand({ lab }: MortarLab, name: string): Promise<number> {
-  const answer = await lab.server(1).sh(`gluster volume rebalance ${name} start >/dev/null
-    while status=$(gluster --xml volume rebalance ${name} status); echo "$status" | grep -q 'in progress'; do
-      sleep 0.2
-    done
-    echo "$status"`);
-  return Number(/<aggregate>.*<size>(\d+)/s.exec(answer)?.[1]);
-}
-
-async function awaitRebalance(mortar: MortarLab, name: string): Promise<number> {
-  const id = await mortar.until(
-    'the rebalance to end',
-    async () => {
-      const { items } = await mortar.get(`/v1/plans?volume=${name}&open=false`);
-      return items[0]?.status === 'done' && items[0].id;
-    },
-    planLimitMs,
-  );
-  const { steps } = await mortar.get(`/v1/plans/${id}`);
-  return steps.findLast(({ progress }: { progress: object }) => 'movedBytes' in progress).progress.movedBytes;
+  return ms;
 }

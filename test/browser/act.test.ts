@@ -109,7 +109,7 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     const page = await open('#/policy/vol1');
     await page.getByLabel('Mode', { exact: true }).selectOption('auto');
     const warning = await page.getByText('can be moved without approval').textContent();
-    expect(warning).toMatch(/lose the file.*mortar policy vol1 --set rebalance=layout$/);
+    expect(warning).toMatch(/can lose that change.*mortar policy vol1 --set rebalance=layout$/);
   });
 
   test('replaces a dead brick from the overview', async () => {

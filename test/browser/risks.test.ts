@@ -30,7 +30,9 @@ test.skipIf(missingForBrowser() !== null)(
     for (const address of [new URL(page.url()).hash, '#/plans', '#/']) {
       const { page: screen } = await visit(browser, served, address, { width: 1400, scheme: 'light' });
       await screen.locator('.risks + *').getByRole('button', { name: 'Approve' }).first().waitFor();
-      expect(await screen.getByRole('note', { name: 'Risks' }).first().textContent()).toContain('chmod');
+      expect(await screen.getByRole('note', { name: 'Risks' }).first().textContent()).toContain(
+        'last milliseconds of its move',
+      );
     }
   },
 );

@@ -250,6 +250,7 @@ function createTroubles(
       faults.mount(server, `/bricks/${disk}`);
       startAll(server);
     },
+    slowTasks: faults.slowTasks,
     growDevice(server, disk, share) {
       const { sizeBytes } = diskNamed(scenario, pool, server, disk);
       faults.growDevice(server, device(server, disk), Math.floor(sizeBytes * (1 + share)));

@@ -61,6 +61,10 @@ const worlds = {
     jobs: [
       { kind: 'request', choices: [grow], cancelledAt: 'rebalance' },
       {
+        ...request({ kind: 'rebalance', volume, isLayoutOnly: true, throttle: null }),
+        cancelledAt: 'fix-layout',
+      },
+      {
         kind: 'request',
         choices: [{ kind: 'shrink', volume, subvolume: 0 }],
         cancelledAt: 'remove-brick-start',
@@ -185,6 +189,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'check-emptied': 'move-and-shrink',
   'remove-brick-commit': 'move-and-shrink',
   'rebalance-stop': 'cancellation',
+  'stop-moves': 'cancellation',
   'remove-brick-stop': 'cancellation',
   'replace-brick': 'retirement',
   heal: 'retirement',

@@ -75,6 +75,9 @@ export function createJobs(
     watch(happening) {
       const [job] = left;
       if (happening.kind === 'saved' && happening.change.orders.length > 0) hasBegun = true;
+      // A fix-layout could otherwise end before its cancellation.
+      if (happening.kind === 'begun' && job?.kind === 'request' && job.cancelledAt !== undefined)
+        world.troubles.slowTasks(happening.server, job.cancelledAt === 'fix-layout' ? 60_000 : 0);
       if (happening.kind !== 'settled' || job?.kind !== 'request' || job.cancelledAt === undefined) return;
       const { plan, stepIndex } = happening.outcome;
       if (plans.get(plan)?.plan.steps[stepIndex]?.kind === job.cancelledAt)

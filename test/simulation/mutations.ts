@@ -86,7 +86,7 @@ export const mutations: readonly Mutation[] = [
     foundBy: { seed: 1, focus: 'approvals' },
   },
   {
-    name: 'a rebalance is done when it has begun',
+    name: 'a fix-layout is done when it has begun',
     file: 'coordinator/core/execution/rules/rebalance-rules.ts',
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",

@@ -51,6 +51,8 @@ export interface Troubles {
   mount(server: string, disk: string): void;
   /** Enlarges the device by `share` (1: twice as large); its filesystem keeps its size. */
   growDevice(server: string, disk: string, share: number): void;
+  /** Each task of GlusterFS that begins afterwards takes `ms` longer. */
+  slowTasks(server: string, ms: number): void;
   /** Delays its resolver by `ms` for each name that is not in the hosts file. */
   slowNames(server: string, ms: number): void;
   /** An operator creates a volume with one brick; false if it already exists. */

@@ -22,6 +22,12 @@ export const attribute = {
   /** Says that this subvolume has the true owner and mode of a directory. */
   layoutMark: 'trusted.glusterfs.dht.mds',
   commitHash: 'trusted.glusterfs.dht.commithash',
+  /** Followed by a name, a directory of a mount shows the subvolume that its layout has for it. */
+  hashedSubvolume: 'dht.file.hashed-subvol.',
+  /** Setting it on a mount moves the file there. */
+  migrate: 'trusted.distribute.migrate-data',
+  moveRecord: 'trusted.mortar.move',
+  moveSync: 'trusted.mortar.synced',
   shardSize: 'trusted.glusterfs.shard.file-size',
   shardBlockSize: 'trusted.glusterfs.shard.block-size',
   /** The size of the whole file. */
@@ -35,6 +41,7 @@ export const attribute = {
   replaceBrick: 'trusted.replace-brick',
   badFile: 'trusted.bit-rot.bad-file',
   quotaLimit: 'trusted.glusterfs.quota.limit-set',
+  capability: 'security.capability',
   accessAcl: 'system.posix_acl_access',
   defaultAcl: 'system.posix_acl_default',
 } as const;

@@ -28,6 +28,8 @@ const c = {
   removexattr: libc.func('int removexattr(void *, void *)'),
   unlinkat: libc.func('int unlinkat(int, void *, int)'),
   syncfs: libc.func('int syncfs(int)'),
+  flock: libc.func('int flock(int, int)'),
+  fcntl: libc.func('int fcntl(int, int, void *)'),
 };
 
 const closeOnExec = 0o2000000;
@@ -147,6 +149,22 @@ export function unlinkAt(directory: number, name: string, isDirectory: boolean):
 /** Writes all changes of a filesystem to its disk. `file` must not be opened with `pathOnly`. */
 export function syncFilesystem(file: number): void {
   checked(c.syncfs(file));
+}
+
+/** Takes the exclusive lock of an open file, until it is closed. False if another one has it. */
+export function tryLockFile(file: number): boolean {
+  // LOCK_EX and LOCK_NB
+  return isGranted(c.flock(file, 2 | 4));
+}
+
+/** The same for a shared POSIX lock of one byte. */
+export function tryLockByte(file: number, offset: bigint): boolean {
+  // A struct flock with the type F_RDLCK, which is 0, for F_SETLK.
+  return isGranted(c.fcntl(file, 6, BigInt64Array.of(0n, offset, 1n, 0n)));
+}
+
+function isGranted(result: number): boolean {
+  return (result === 0 || koffi.errno() !== koffi.os.errno.EAGAIN) && checked(result) === 0;
 }
 
 /** Returns null if a client has deleted what `call` needs, or has replaced it by something of another type. */

@@ -40,7 +40,8 @@ export const readOnlyHost: readonly string[] = [
 /** Bricks treat such a mount as a program of GlusterFS, which may also write to a full or read-only volume. */
 export const asGluster = '--no-root-squash';
 
-const top = '/run/mortar-mount';
+/** In the namespace of each mount, a directory of its own. */
+export const mountTop = '/run/mortar-mount';
 /** A mount waits for the bricks of a dead server for a while. */
 const startMs = minuteMs;
 const limits = { timeoutMs: startMs + 10_000, maxOutputBytes: 64 * 1024 };
@@ -108,7 +109,7 @@ function unitOf(unit: string, spec: MountSpec): string[] {
   ];
   return [
     ...['--quiet', '--collect', `--unit=${unit}`, ...settings.map((setting) => `--property=${setting}`)],
-    ...['/bin/sh', '-c', `${mountScript}\n${holdScript}`, 'sh', ...argumentsOf(spec, top)],
+    ...['/bin/sh', '-c', `${mountScript}\n${holdScript}`, 'sh', ...argumentsOf(spec, mountTop)],
   ];
 }
 
@@ -134,7 +135,7 @@ function mountIn(shown: string, { source, bricks = 'required' }: MountSpec): Mou
     throw new MortarError('command-failed', `${nameOf(source)} cannot be mounted; see ${mountLog}`);
   if (bricks === 'required' && missed.length > 0)
     throw new MortarError('command-failed', `a brick of ${nameOf(source)} does not respond`);
-  return { root: `/proc/${pid}/root${top}/mount`, missed };
+  return { root: `/proc/${pid}/root${mountTop}/mount`, missed };
 }
 
 function nameOf(source: Source): string {

@@ -15,6 +15,7 @@ import { restartGlusterd } from '../work/glusterd/restart-glusterd.ts';
 import { restorePeers } from '../work/glusterd/restore-peers.ts';
 import { startGlusterd } from '../work/glusterd/start-glusterd.ts';
 import { resumeHeals } from '../work/heals/resume-heals.ts';
+import { type Moves, rebalance, stopMoves } from '../work/moves/moves.ts';
 import { proveExpansion } from '../work/proof/prove-expansion.ts';
 import { createSession, startSession } from '../work/replication/session.ts';
 import { savedVerbs } from '../work/saved/saved.ts';
@@ -37,7 +38,7 @@ import { deleteVolume, stopVolume } from '../work/volumes/end-volume.ts';
 import { heal } from '../work/volumes/heal.ts';
 import { makeBrickDirectory } from '../work/volumes/make-brick-directory.ts';
 import { purgeBrick } from '../work/volumes/purge-brick.ts';
-import { fixLayout, rebalance, rebalanceStop } from '../work/volumes/rebalance.ts';
+import { fixLayout, rebalanceStop } from '../work/volumes/rebalance.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from '../work/volumes/remove-brick.ts';
 import { replaceBrick } from '../work/volumes/replace-brick.ts';
 import { setOption, setThrottle } from '../work/volumes/set-option.ts';
@@ -50,6 +51,7 @@ import type { WasteKeeper } from '../work/waste/waste-keeper.ts';
 /** What all verbs together need. */
 export interface VerbEdges extends StepEdges {
   censuses: Censuses;
+  moves: Moves;
   scrubs: Scrubs;
   waste: WasteKeeper;
   crashes: CrashWatch;
@@ -64,6 +66,7 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'add-copies': addCopies,
   'fix-layout': fixLayout,
   rebalance,
+  'stop-moves': stopMoves,
   'grow-filesystem': growFilesystem,
   'grow-layers': growLayers,
   'replace-brick': replaceBrick,

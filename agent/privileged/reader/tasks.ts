@@ -10,6 +10,7 @@ import { findMarked } from '../work/half-moved/marked-files.ts';
 import { healTasks } from '../work/heals/tasks.ts';
 import { holdTasks } from '../work/hold/program/tasks.ts';
 import { listLocks } from '../work/locks/list-locks.ts';
+import { moveTasks } from '../work/moves/program/tasks.ts';
 import { tryVolume } from '../work/proof/try-volume.ts';
 import { compareFiles } from '../work/replication/compare-files.ts';
 import { savedTasks } from '../work/saved/tasks.ts';
@@ -41,6 +42,7 @@ export const tasks = {
   'compare-files': compareFiles,
   'try-volume': tryVolume,
   ...holdTasks,
+  ...moveTasks,
   ...savedTasks,
   ...shareTasks,
   ...healTasks,

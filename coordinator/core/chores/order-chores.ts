@@ -25,6 +25,7 @@ import { duePoolChores } from './relieve-thin-pools.ts';
 import { dueResumptions } from './resume-heals.ts';
 import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
 import { dueScrubTasks, dueSettlements } from './scrub-bricks.ts';
+import { dueStops } from './stop-moves.ts';
 import { whyStopped } from './stops.ts';
 import { dueCensusTasks } from './take-census.ts';
 import { unaskedTable } from './unasked-table.ts';
@@ -37,6 +38,7 @@ interface Finder {
 /** The most urgent first. Kinds that take turns share one. */
 const finders: readonly Finder[] = [
   { kinds: ['trim-thin-pool', 'extend-thin-pool'], due: duePoolChores },
+  { kinds: ['stop-moves'], due: dueStops },
   { kinds: ['mend-brick', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
   { kinds: ['count-waste'], due: dueCounts },

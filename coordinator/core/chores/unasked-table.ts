@@ -122,10 +122,18 @@ const rows = {
   'take-census': {
     by: 'chore',
     what: 'List files',
-    when: 'Files move',
+    when: 'Bricks are removed',
     rests: { unfinished: 30_000 },
     stoppedBy: ['freeze'],
     harmless: 'Only reads',
+  },
+  'stop-moves': {
+    by: 'chore',
+    what: 'Stop a rebalance',
+    when: 'Its plan is paused, frozen or over',
+    rests: { unfinished: 5_000 },
+    stoppedBy: [],
+    harmless: 'Its file stays whole',
   },
   'count-waste': {
     by: 'chore',
@@ -160,7 +168,7 @@ const rows = {
     rests: '`balance.intervalSeconds`',
     stoppedBy: unlessAuto,
     needs: { setting: 'balance.mode=auto', isSet: ({ balance }) => balance.mode === 'auto' },
-    harmless: '**It [can damage files](risks.md#hazards)**',
+    harmless: '**It [can lose a change](#rebalance)**',
   },
   'replace-disk': {
     by: 'plan',
@@ -259,6 +267,14 @@ const rows = {
     rests: '5s to 5m',
     stoppedBy: [],
     harmless: 'Not what you stopped',
+  },
+  'settle-move': {
+    by: 'agent',
+    what: 'Finish or undo a move',
+    when: 'A crash has interrupted a rebalance',
+    rests: '5s to 1m',
+    stoppedBy: [],
+    harmless: 'Keeps each copy that a client has changed',
   },
   'restore-directories': {
     by: 'agent',

@@ -38,7 +38,7 @@ export function scrubSubject(server: string, path: string): string {
 }
 
 export function subjectOf(step: ChoreStep): string {
-  if (step.kind === 'mend-brick' || step.kind === 'settle-crash')
+  if (step.kind === 'mend-brick' || step.kind === 'settle-crash' || step.kind === 'stop-moves')
     return `${step.kind} ${step.server}:${step.path}`;
   if ('snapshot' in step || step.kind === 'resume-heals') return `${step.kind} ${step.volumeId}`;
   if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;

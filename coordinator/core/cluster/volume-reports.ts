@@ -7,7 +7,7 @@ import { memoize } from '../../../shared/lib/memoize.ts';
 import type { ServerName, VolumeId } from '../../../shared/model/names.ts';
 import type { Unread } from '../../../shared/model/report/gluster.ts';
 import type { KnownVolume } from '../../../shared/model/volume/known-volume.ts';
-import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterServer, ClusterVolume } from './cluster.ts';
 import { allMembersAmong, membersAmong, type ReportingMember } from './members.ts';
 import { findUnread } from './unread.ts';
@@ -33,6 +33,15 @@ export function freshReportsOf<Server extends Pick<ClusterServer, 'isFresh' | 'g
     const report = server.gluster === null ? undefined : volumesById(server.gluster.volumes).get(volume.id);
     return report === undefined ? [] : [{ server, volume: report }];
   });
+}
+
+/** Whether the reporting server works on a task of GlusterFS for the volume, or moves its files itself. */
+export function isRebalancing({ server, volume }: VolumeReport<Pick<ClusterServer, 'gluster'>>): boolean {
+  return isTaskActive(volume.rebalance.status) || movesFiles(server, volume);
+}
+
+export function movesFiles({ gluster }: Pick<ClusterServer, 'gluster'>, { id }: Volume): boolean {
+  return gluster?.moves?.some(({ volumeId, status }) => volumeId === id && status === 'running') ?? false;
 }
 
 /** The volume as online servers report it. A value that several servers share is listed once. */

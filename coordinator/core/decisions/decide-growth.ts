@@ -14,7 +14,6 @@ import { openProposal } from '../growth/past-growths.ts';
 import { gatesOfGrowth } from '../growth/plan-growth.ts';
 import { isAtRest, whyNoSpaceWanted } from '../growth/weigh-levels.ts';
 import { decideBricks, decideInPlace, decideLarger } from './decide-bricks.ts';
-import { whetherLayoutFixed } from './decide-layout.ts';
 import { decideRebalance, withoutBricks } from './decide-rebalance.ts';
 import { type Answer, blocked, type Question, type VolumeQuestion, waiting } from './question.ts';
 import { answerAlone, askAbout, whetherNoRelief } from './volume-questions.ts';
@@ -42,7 +41,6 @@ export function decideEvaluated(
   const answer =
     answerAlone(own) ??
     whetherHeld(question) ??
-    whetherLayoutFixed(question) ??
     whetherOnlyInPlace(question) ??
     whetherRebalanced(question) ??
     decideBricks(question);

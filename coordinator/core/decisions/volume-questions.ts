@@ -33,7 +33,6 @@ import {
 } from '../growth/weigh-levels.ts';
 import { describeLowQuota, whyBricksAddNothing } from '../growth/weigh-quota.ts';
 import { policyOf, type VolumeFacts } from '../plans/policy-of.ts';
-import { whyLayoutIncomplete } from './decide-layout.ts';
 import { whetherOnlyWaste } from './decide-waste.ts';
 import { type Answer, type VolumeQuestion, waiting } from './question.ts';
 
@@ -49,10 +48,7 @@ export function askAbout(state: State, cluster: Cluster, volume: ClusterVolume, 
   const { level, headrooms } = weighed;
   // An old subvolume stays below its thresholds. If that counted, later expansions would skip their hold time, or all be emergencies.
   const isLow =
-    level.kind === 'below' &&
-    (!isAtRest(weighed) ||
-      canGrowInPlace(state, volume, level.fullest) ||
-      whyLayoutIncomplete(facts) !== null);
+    level.kind === 'below' && (!isAtRest(weighed) || canGrowInPlace(state, volume, level.fullest));
   const isUrgent = isEmergency(judged, level, policy) && !isEmergencyHarmless(facts, weighed);
   const track = (since: number | undefined, isCrossed: boolean | null) =>
     trackCrossing(since ?? null, isWhole ? isCrossed : null, now);
@@ -138,7 +134,7 @@ function whetherWanted(question: VolumeQuestion): Answer | null {
     return { kind: 'nothing-to-do', sentence };
   }
   const noRelief = whetherNoRelief(question);
-  if (noRelief === null || whyLayoutIncomplete(question) !== null) return null;
+  if (noRelief === null) return null;
   const isOutgrown = outgrownSubvolume(question, question) !== null;
   if (state.diskSupply !== undefined && isOutgrown) return null;
   return canGrowInPlace(state, question.volume, level.fullest) &&

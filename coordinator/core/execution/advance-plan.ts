@@ -4,11 +4,11 @@
 
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
-import { isOfSession, movesFiles, type Step } from '../../../shared/model/plan/step.ts';
+import { isOfSession, type Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { describeHalfMoved, whyHalfMoved } from '../hazards/files-half-moved.ts';
+import { whyHalfMoved } from '../hazards/files-half-moved.ts';
 import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
@@ -22,6 +22,7 @@ import { whyPaused } from './pause-plan.ts';
 import { whyAwaitsUpgrade } from './release-hold.ts';
 import { withTimeout } from './retry-and-timeout.ts';
 import { noteVerification, whyRemovalPauses } from './rules/census-rules.ts';
+import { moveOf } from './rules/move-rules.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
 import type { Transition } from './step-rule.ts';
@@ -56,7 +57,6 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
   const paused = whyPaused(state, record);
   const ofPlan = {
     plan: record.plan,
-    isRemoval: record.plan.steps.some(({ kind }) => kind === 'remove-brick-start'),
     isUnattended: record.approvedBy === 'policy',
   };
   for (const [index, planned] of stepsOf(record).entries()) {
@@ -157,7 +157,8 @@ function begunTask(step: Step, cluster: Cluster): Partial<StepProgress> {
 
 /** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */
 function movedBy(step: Step, cluster: Cluster): { movedBytes?: number } {
-  const bytes = movesFiles(step) ? countedMoves(step, cluster).bytes : null;
+  const moved = step.kind === 'rebalance' ? moveOf(step, cluster) : null;
+  const bytes = step.kind === 'remove-brick-start' ? countedMoves(step, cluster).bytes : moved?.bytes;
   return bytes == null ? {} : { movedBytes: bytes };
 }
 
@@ -178,7 +179,7 @@ function end(state: State, record: PlanRecord, ended: PlanRecord, now: number): 
 }
 
 /**
- * Ends a move that cannot restart because of half-moved files, if its volume must grow: no bricks are added while its plan is in progress.
+ * Ends a removal that cannot restart because of half-moved files, if its volume must grow: no bricks are added while its plan is in progress.
  * The failure of `step`, whose plan is not on hold; null if it may wait.
  */
 function failInEmergency(
@@ -188,11 +189,11 @@ function failInEmergency(
   { status, failedTasks = 0, retryAt }: StepProgress,
 ): Transition | null {
   const isRestartDue = status === 'waiting' && failedTasks > 0 && cluster.now >= (retryAt ?? 0);
-  if (!isRestartDue || !movesFiles(step) || !state.emergencySince.has(step.volume)) return null;
+  if (!isRestartDue || step.kind !== 'remove-brick-start' || !state.emergencySince.has(step.volume))
+    return null;
   const volume = volumeById(cluster, step.volumeId);
   if (volume === undefined || policyOf(state, step.volume).mode === 'off') return null;
-  // A rebalance frees space, so it may wait for the search.
-  const why = step.kind === 'rebalance' ? describeHalfMoved(volume) : whyHalfMoved(volume);
+  const why = whyHalfMoved(volume);
   return why === null
     ? null
     : { kind: 'fail', sentence: `given up because ${step.volume} needs space now; ${why}` };

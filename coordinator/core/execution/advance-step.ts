@@ -44,10 +44,14 @@ export function nextTransition<K extends StepKind>(
 }
 
 function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {
-  const { progress, observed, now } = seen;
+  const { state, cluster, step, progress, observed, now } = seen;
   if (progress.status === 'ordered') {
     const next = afterOrder(seen);
-    return next.kind === 'again' ? beforeOrder(seen) : next;
+    if (next.kind === 'again') return beforeOrder(seen);
+    if (next.kind !== 'order' || step.kind !== 'rebalance') return next;
+    // Its moves may have been stopped for days.
+    const [why] = assessSteps([step], { state, cluster, isOrdering: true }).refusals();
+    return why === undefined ? next : { kind: 'wait', message: `waiting: ${why}`, until: null };
   }
   if (observed.kind === 'shown') return { kind: 'done', message: observed.note };
   if (observed.kind === 'failed') return afterFailure(observed, progress, now);
@@ -144,12 +148,12 @@ function whyNotOrdered<K extends StepKind>({
  * are useless until the layout includes them.
  */
 function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
-  const { state, step, now, isLimitLowered, isRemoval } = seen;
+  const { state, step, now, isLimitLowered, plan } = seen;
   if (isLimitLowered || !waitsForWindow(step) || !('volume' in step)) return null;
   const { volume } = step;
   const policy = policyOf(state, volume);
   const isOfRebalance =
-    step.kind === 'rebalance' || (['set-option', 'record-files'].includes(step.kind) && !isRemoval);
+    step.kind === 'rebalance' || (plan?.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly);
   const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
   const until = windowOpensAt(state, volume, window, now);
   if (until === null) return null;

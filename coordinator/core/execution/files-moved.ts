@@ -1,4 +1,4 @@
-// How much a rebalance or removal has moved. glusterd updates its counters only at the end of the task, or for a `status` command, which
+// How much a task of GlusterFS has moved. glusterd updates its counters only at the end of the task, or for a `status` command, which
 // takes a lock on all servers. Until then, the space that was freed on the subvolumes is the measure.
 
 import { sumKnown } from '../../../shared/lib/sum-known.ts';
@@ -25,7 +25,7 @@ export function countedMoves({ volumeId }: TaskStep, cluster: Cluster): Pick<Wor
   };
 }
 
-/** The share of a removal follows from what is left on its bricks. A rebalance has no such measure, because it may move any file. */
+/** The share of a removal follows from what is left on its bricks. A fix-layout has no such measure. */
 export function filesMoved(
   step: TaskStep,
   cluster: Cluster,

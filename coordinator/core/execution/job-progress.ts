@@ -1,15 +1,10 @@
 // The progress of a plan's long work: how much was moved or healed, the average speed and the time left. It is computed from the newest
 // reports and what was stored with the first order, so a restarted coordinator returns the same.
-import {
-  isUnderWay,
-  type Plan,
-  type PlanRecord,
-  type StepProgress,
-  stepsOf,
-} from '../../../shared/model/plan/plan.ts';
+import { isUnderWay, type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
+import { withMoveId } from './rules/move-rules.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
 import { hasStandstill } from './volume-task.ts';
@@ -32,12 +27,12 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;
     if (progress?.status !== 'ordered' || startedAt === null) continue;
-    const done = ruleOf(step).workDone?.(step, cluster, progress) ?? null;
+    const done = ruleOf(step).workDone?.(withMoveId(step, record.plan), cluster, progress) ?? null;
     if (done === null) return null;
     const elapsedMs = Math.max(0, cluster.now - startedAt);
     const { bytes } = done;
     const isEstimated = done.share === null;
-    const share = done.share ?? expectedShare(record.plan, bytes);
+    const share = done.share ?? expectedShare(record, bytes);
     const isTelling = share !== null && share > 0 && share < 1 && isAdvancing(step, cluster, progress);
     return {
       kind: step.kind,
@@ -60,12 +55,14 @@ function isAdvancing(step: Step, cluster: Cluster, progress: StepProgress): bool
 }
 
 /**
- * The moved share of the amount that the rebalance of `plan` is expected to move: as previewed, or the part of the data that belongs on new
- * bricks. Null if nothing was moved yet, or more than expected.
+ * The moved share of what earlier steps have left of the expected amount: as previewed, or the part of the data that belongs on new bricks.
+ * Null if nothing was moved yet, or more than expected.
  */
-function expectedShare({ balance, before, after }: Plan, bytes: number | null): number | null {
+function expectedShare({ plan, steps }: PlanRecord, bytes: number | null): number | null {
+  const { balance, before, after } = plan;
   const added = Math.max(0, after.sizeBytes - before.sizeBytes);
   const used = before.sizeBytes - before.freeBytes;
-  const expected = balance?.movingBytes ?? (used * added) / Math.max(1, after.sizeBytes);
+  const whole = balance?.movingBytes ?? (used * added) / Math.max(1, after.sizeBytes);
+  const expected = steps.reduce((left, { movedBytes = 0 }) => left - movedBytes, whole);
   return bytes === null || bytes === 0 || bytes >= expected ? null : bytes / expected;
 }

@@ -16,8 +16,6 @@ export interface StepInput<K extends StepKind> {
   readonly now: number;
   /** Whether the plan has lowered cluster.min-free-disk, which must not last until the next maintenance window. */
   readonly isLimitLowered?: boolean;
-  /** Whether the plan removes bricks. The window for rebalances does not apply to that. */
-  readonly isRemoval?: boolean;
   /** The plan of the step, if its checks are to be repeated. */
   readonly plan?: Plan;
   /** Whether a policy has started the plan. */

@@ -13,6 +13,7 @@ import { withAddedBricks } from './added-bricks.ts';
 import { fixingLayout } from './early-layout.ts';
 import { withConsent } from './protect-clients.ts';
 import { restartsHeal } from './rules/heal-rule.ts';
+import { withMoveId } from './rules/move-rules.ts';
 import { withSpared } from './rules/waste-rules.ts';
 import { daemonsToStart } from './stopped-daemons.ts';
 import { isForeignTask, taskOn } from './volume-task.ts';
@@ -26,6 +27,7 @@ export function stepAsOrdered(
   cluster: Cluster,
 ): Step {
   if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
+  if (planned.kind === 'rebalance') return withMoveId(planned, record.plan);
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   if (planned.kind === 'free-waste') return withSpared(planned, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);

@@ -4,7 +4,7 @@
 import { present } from '../../../shared/lib/assert.ts';
 import { type Order, ticketLifeMs } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
-import { movesFiles, type Step } from '../../../shared/model/plan/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
 import { heldNow } from './files-moved.ts';
@@ -62,7 +62,7 @@ export function giveOrder(
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
     ...(attempts > 1 && step.kind === 'heal' && step.beginsAnew === true && { restartedAt: now }),
-    ...(attempts === 1 && movesFiles(step) && { heldBefore: heldNow(step, cluster) }),
+    ...(attempts === 1 && step.kind === 'remove-brick-start' && { heldBefore: heldNow(step, cluster) }),
     ...(attempts === 1 && directoriesFor(step, cluster)),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),

@@ -2,7 +2,7 @@
 
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { RefusalCode } from '../../../shared/model/plan/order.ts';
-import type { StepProgress } from '../../../shared/model/plan/plan.ts';
+import type { Plan, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import {
   type Cluster,
@@ -99,7 +99,7 @@ export interface StepRule<K extends StepKind> {
    * For work that continues after its order: the step that stops it, if it was ordered and may still be running. `done` are the finished
    * steps of the plan, which may leave nothing to stop. The stop step checks the state before it stops anything.
    */
-  stop?(step: StepOf<K>, progress: StepProgress, done: readonly Step[]): Step | null;
+  stop?(step: StepOf<K>, progress: StepProgress, done: readonly Step[], plan: Plan): Step | null;
   /** Set for steps that load the whole volume for a long time: they begin only in the maintenance window. */
   readonly startsInWindow?: true;
   /** For long work: its progress; null if unknown. */

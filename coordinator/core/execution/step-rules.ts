@@ -9,9 +9,10 @@ import { discardCopiesRule } from './rules/copy-rules.ts';
 import { detachPeerRule } from './rules/detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './rules/ending-rules.ts';
 import { healRule } from './rules/heal-rule.ts';
+import { rebalanceRule, stopMovesRule } from './rules/move-rules.ts';
 import { probePeerRule } from './rules/probe-peer-rule.ts';
 import { proveExpansionRule } from './rules/proof-rule.ts';
-import { fixLayoutRule, rebalanceRule } from './rules/rebalance-rules.ts';
+import { fixLayoutRule } from './rules/rebalance-rules.ts';
 import {
   rebalanceStopRule,
   removeBrickCommitRule,
@@ -43,6 +44,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'add-copies': addCopiesRule,
   'fix-layout': fixLayoutRule,
   rebalance: rebalanceRule,
+  'stop-moves': stopMovesRule,
   'grow-filesystem': growFilesystemRule,
   'grow-layers': serverRule<'grow-layers'>(),
   'replace-brick': replaceBrickRule,

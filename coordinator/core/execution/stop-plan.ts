@@ -25,7 +25,7 @@ export function stepsToStop(record: PlanRecord): Step[] {
   const done = plan.steps.filter((_, index) => steps[index]?.status === 'done');
   const stops = plan.steps.flatMap((step, index) => {
     const progress = steps[index] ?? untouchedStep;
-    return progress.attempts === 0 ? [] : (ruleOf(step).stop?.(step, progress, done) ?? []);
+    return progress.attempts === 0 ? [] : (ruleOf(step).stop?.(step, progress, done, plan) ?? []);
   });
   const census = openCensusOf(record);
   const skips: Step[] = census === null ? [] : [{ ...census, kind: 'verify-files', isSkipped: true }];

@@ -1,10 +1,9 @@
 // Whether glusterd and bricks of one server may stop for a while. Unknown state counts as an obstacle.
 
-import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { isHanging } from '../cluster/brick-port.ts';
 import type { Cluster, ClusterServer, ClusterVolume } from '../cluster/cluster.ts';
 import { whyVolumesUnknown } from '../cluster/unknown-volumes.ts';
-import { variantsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, isRebalancing } from '../cluster/volume-reports.ts';
 import { listBricks } from '../cluster/wording.ts';
 import { whyReachUnknown } from '../pool/mesh/unreachable-pairs.ts';
 import { whyUnproved } from '../redundancy/unfilled-bricks.ts';
@@ -78,6 +77,6 @@ function whyTooEarly(sets: readonly SharedSet[]): string[] {
 
 /** The part of a rebalance that runs on the server would fail. */
 export function whyRebalancing({ servers }: Cluster, { volume }: ClusterVolume): string[] {
-  const isMoving = variantsOf(servers, volume).some(({ rebalance }) => isTaskActive(rebalance.status));
+  const isMoving = freshReportsOf(servers, volume).some(isRebalancing);
   return isMoving ? [`files of ${volume.name} are being moved between its bricks`] : [];
 }

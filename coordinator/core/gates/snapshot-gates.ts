@@ -1,9 +1,8 @@
 // Whether a snapshot of a volume can be created or deleted. The schedule asks this at each activation, so only the volume's own bricks are read.
-import { isTaskActive } from '../../../shared/model/volume/volume.ts';
 import { mostSnapshots } from '../../../shared/model/volume/volume-snapshot.ts';
 import { brickSpec, bricksOf, type ClusterBrick, type ClusterVolume } from '../cluster/cluster.ts';
 import { thinPoolUnder, whyPoolShort } from '../cluster/space/thin-pools.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, isRebalancing } from '../cluster/volume-reports.ts';
 import { sessionsOf } from '../cluster/volume-sessions.ts';
 import { describeUnknownSnapshots, snapshotsOf } from '../cluster/volume-snapshots.ts';
 import { listBricks } from '../cluster/wording.ts';
@@ -51,8 +50,7 @@ function whyBrickNotReady(member: ClusterBrick): string | null {
 function whyBusy(volume: ClusterVolume): string | null {
   const { name } = volume.volume;
   const reports = freshReportsOf(serversOf(volume), volume.volume);
-  if (reports.some((report) => isTaskActive(report.volume.rebalance.status)))
-    return `a rebalance of ${name} is running`;
+  if (reports.some(isRebalancing)) return `a rebalance of ${name} is running`;
   const replica = sessionsOf(volume).find(({ state }) => ['active', 'starting', 'faulty'].includes(state));
   if (replica === undefined) return whyRemovalOpen(volume.volume);
   return `GlusterFS takes no snapshot until the geo-replication of ${name} to ${replica.target} is paused`;

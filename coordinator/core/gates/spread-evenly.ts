@@ -1,5 +1,4 @@
-// Estimates how full the subvolumes of a volume are after a rebalance. Gluster gives each subvolume a share of the files by its size, and
-// moves a file only to a subvolume with a larger free share. At best all have the same free share.
+// Estimates how full the subvolumes of a volume are after a rebalance. At best all have the same free share.
 import type { Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf, sumSpace } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
@@ -49,11 +48,23 @@ export function describeFill({ subvolumes }: Pick<Spread, 'subvolumes'>): string
 const leastGainShare = 0.02;
 
 /** Whether a rebalance would relieve no subvolume. The sum of all moves does not tell that: one of many subvolumes may be full. */
-export function isEven({ subvolumes }: Spread): boolean {
+export function isEven({ subvolumes }: Pick<Spread, 'subvolumes'>): boolean {
   return subvolumes.every(
     ({ sizeBytes, freeBytesBefore, freeBytesAfter }) =>
       freeBytesAfter - freeBytesBefore <= sizeBytes * leastGainShare,
   );
+}
+
+/** The subvolumes that a rebalance relieves, of space or of inodes. */
+export function overfullAmong(subvolumes: readonly Subvolume[]): Subvolume[] {
+  const spread = spreadEvenly(subvolumes)?.subvolumes ?? [];
+  return subvolumes.filter((subvolume, at) => {
+    const own = freeInodesPercentOf(subvolume) ?? 100;
+    return (
+      !isEven({ subvolumes: spread.slice(at, at + 1) }) ||
+      subvolumes.some((other) => (freeInodesPercentOf(other) ?? 0) - own > inodesApartPercent)
+    );
+  });
 }
 
 /** Shares of free inodes that are at most this many percentage points apart do not justify a scan of all files either. */

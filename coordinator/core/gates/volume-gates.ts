@@ -6,7 +6,7 @@ import { placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { versionNumbers } from '../../../shared/model/report/gluster-version.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isBlankDisk, isRootSlot } from '../../../shared/model/report/slot.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import { describeVolumeType } from '../../../shared/model/volume/volume-type.ts';
 import { differInAllowListAlone } from '../clients/allow-list.ts';
 import { areClientsChecked } from '../clients/stranded-clients.ts';
@@ -20,7 +20,7 @@ import {
 } from '../cluster/cluster.ts';
 import { slotAt } from '../cluster/cluster-index.ts';
 import { describeUnread, findUnread } from '../cluster/unread.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, isRebalancing } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { deadMembers, type PoolMember, poolOf } from '../pool/pool.ts';
 import { canRepairTls, whyTlsFails } from '../pool/tls.ts';
@@ -148,7 +148,7 @@ export const volumeGates: Gates<GateName<'volume'>, GateQuestion> = {
   'no-task-running': ({ cluster, volume }) => {
     for (const { server, volume: word } of freshReportsOf(cluster.servers, volume.volume)) {
       const { status } = word.rebalance;
-      if (isTaskActive(status)) {
+      if (isRebalancing({ server, volume: word })) {
         return `a rebalance of ${word.name} is running on ${server.name}`;
       }
       if (status === 'unknown')

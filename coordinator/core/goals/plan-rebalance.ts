@@ -1,6 +1,7 @@
 // Writes the steps that spread the files of a volume over its subvolumes, or only fix its layout. If it is stopped, all files stay readable
 // and moved files stay where they are.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { GoalOf } from '../../../shared/model/plan/goal.ts';
 import type { Balance } from '../../../shared/model/plan/plan.ts';
@@ -8,10 +9,11 @@ import type { Step } from '../../../shared/model/plan/step.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { inPercent } from '../cluster/wording.ts';
-import { describeFill, spreadEvenly } from '../gates/spread-evenly.ts';
-import { expectedMoveMs } from '../growth/past-rebalances.ts';
+import { describeFill, overfullAmong, spreadEvenly } from '../gates/spread-evenly.ts';
+import { estimateMovedFiles } from '../growth/estimate-moves.ts';
+import { expectedMoveMs, hasPresentLayout } from '../growth/past-rebalances.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
-import { moveSteps } from '../plans/move-steps.ts';
+import { fullestFirst, moveSteps } from '../plans/move-steps.ts';
 import type { VolumeContext } from '../plans/policy-of.ts';
 import { settingNotes, withSettings } from '../plans/risks/step-hazards.ts';
 import { layoutStep, serverFor, spaceNow, writePlan } from '../plans/write-plan.ts';
@@ -24,11 +26,11 @@ export function planRebalance(
 ): PlanFor<'rebalance'> {
   const { state, cluster, volume } = context;
   const balance = goal.isLayoutOnly ? null : balanceOf(state, volume);
-  const steps = stepsFor(context, goal, balance);
+  const steps = stepsFor(context, goal);
   const own =
     balance === null
       ? [whyLayout, ...settingNotes(steps, 'layout')]
-      : [...describeBalance(balance), ...settingNotes(steps, 'move')];
+      : [...describeBalance(balance, volume), ...settingNotes(steps, 'move')];
   const notes = { reasons: [...reasons, ...own], before: spaceNow(volume) };
   const plan = writePlan(state, cluster, goal, steps, notes);
   return balance === null ? plan : { ...plan, balance };
@@ -36,15 +38,18 @@ export function planRebalance(
 
 const whyLayout = 'existing directories put new files on all subvolumes afterwards; no file moves';
 
-function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>, balance: Balance | null): Step[] {
+function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>): Step[] {
   const { volume } = context.volume;
   const server = serverFor(context.volume);
   if (server === undefined) return [];
   if (goal.isLayoutOnly) return withSettings([layoutStep(volume, server)], context, server);
+  const sources = fullestFirst(overfullAmong(context.volume.subvolumes));
   return moveSteps(
-    { ...context, spread: balance },
+    context,
+    sources,
     goal.throttle ?? context.policy.longWork.throttle,
     server,
+    hasPresentLayout(context.state, context.volume),
   );
 }
 
@@ -54,13 +59,20 @@ function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance
   return spread && { ...spread, expectedMs: expectedMoveMs(state, volume, spread.movingBytes) };
 }
 
-function describeBalance(balance: Balance): string[] {
+/** For a volume without an earlier move. The preview names the first. */
+const assumed = { bytesPerSecond: 50 * 1024 ** 2, msPerFile: 200 };
+
+function describeBalance(balance: Balance, volume: ClusterVolume): string[] {
   const { subvolumes, movingBytes, expectedMs } = balance;
   const after = subvolumes.map(({ sizeBytes, freeBytesAfter }) => (100 * freeBytesAfter) / sizeBytes);
+  const files = estimateMovedFiles(volume, balance);
+  const assumedMs = (1_000 * movingBytes) / assumed.bytesPerSecond + (files ?? 0) * assumed.msPerFile;
   const time =
-    expectedMs === null ? '' : ` in ${formatDuration(expectedMs)} at the rate measured on this volume`;
+    expectedMs === null
+      ? `${formatDuration(assumedMs)} at ${formatBytes(assumed.bytesPerSecond)}/s`
+      : `${formatDuration(expectedMs)} at the rate measured on this volume`;
   return [
     `${describeFill(balance)}, and about ${inPercent(Math.min(...after))} each afterwards`,
-    `about ${formatBytes(movingBytes)} move${time}; a file that fits nowhere else stays where it is`,
+    `about ${files === null ? '' : `${counted(files, 'file')} with `}${formatBytes(movingBytes)} move in ${time}, the largest first; files that are in use or have hard links stay`,
   ];
 }

@@ -9,14 +9,7 @@ import { areInodesEven, describeFill, isEven, spreadEvenly } from '../gates/spre
 import { closedLayoutGates } from '../gates/volume-gates.ts';
 import { assess } from '../hazards/assess.ts';
 import { answerWithoutPlan, answerWithPlan } from '../plans/answer-preview.ts';
-import {
-  checkLimit,
-  checkMove,
-  checkThrottle,
-  withoutLimitLowered,
-  withoutOptionOff,
-  withoutThrottle,
-} from '../plans/checks/check-move.ts';
+import { checkMove, checkThrottle, withoutOptionOff, withoutThrottle } from '../plans/checks/check-move.ts';
 import { checkSpace } from '../plans/checks/check-space.ts';
 import { checkSteps } from '../plans/checks/check-steps.ts';
 import { brokenIf, type Violation } from '../plans/checks/violation.ts';
@@ -96,10 +89,7 @@ export function checkRebalance(
   const { volume: name, isLayoutOnly, throttle } = plan.goal;
   return [
     ...checkSteps(plan, cluster),
-    ...(isLayoutOnly
-      ? checkLayout(withoutOptionOff(plan.steps))
-      : checkMove(withoutLimitLowered(withoutThrottle(plan)), volume)),
-    ...checkLimit(plan.steps, volume.volume),
+    ...(isLayoutOnly ? checkLayout(withoutOptionOff(plan.steps)) : checkMove(withoutThrottle(plan), volume)),
     ...checkThrottle(plan, () => throttle ?? policy.longWork.throttle),
     ...checkSpace(plan, name, volume.space, volume.space),
   ];

@@ -2,17 +2,14 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
-import { renewsLayout } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import { sumSpace } from '../cluster/space/volume-space.ts';
 import type { State } from '../cluster/state.ts';
-import { spreadEvenly } from '../gates/spread-evenly.ts';
-import { isLimitReached } from '../hazards/moves-limited.ts';
-import { lowersLimit } from '../plans/free-disk-limit.ts';
 import type { RecordFor } from '../plans/goal-rule.ts';
 import { newestOpen } from '../plans/stored-plans.ts';
+import { changesLayout } from './lacks-layout.ts';
 import { plansOfKind, refusalsAmong } from './past-growths.ts';
 
 /** The done or failed plans that began a rebalance of the volume, including those at the end of a growth; sorted by end time. */
@@ -23,7 +20,12 @@ export function endedRebalances(state: State, volume: Volume): PlanRecord[] {
 }
 
 function hasBegun({ plan, steps }: PlanRecord): boolean {
-  return plan.steps.some(({ kind }, index) => kind === 'rebalance' && (steps[index]?.attempts ?? 0) > 0);
+  const isOrdered = (wanted: string): boolean =>
+    plan.steps.some(({ kind }, index) => kind === wanted && (steps[index]?.attempts ?? 0) > 0);
+  // One that fails at its layout must not be repeated at once either.
+  return (
+    isOrdered('rebalance') || (isOrdered('fix-layout') && plan.steps.some(({ kind }) => kind === 'rebalance'))
+  );
 }
 
 /**
@@ -35,22 +37,6 @@ export function lastRefusedRebalance(state: State, volume: Volume, now: number):
     const { goal } = record.plan;
     return (goal.kind === 'rebalance' && !goal.isLayoutOnly) || hasBegun(record);
   });
-}
-
-/** The growth that failed at its rebalance, unless a later plan has tried to fix the layout or was refused. Undefined if there is none. */
-export function growthWithoutLayout(state: State, volume: Volume): PlanRecord | undefined {
-  const last = plansFor(state, volume)
-    .filter(({ plan }) => plan.steps.some(renewsLayout))
-    .filter(({ endedAt, startedAt, cancelledBy }) => endedAt !== null && (startedAt ?? cancelledBy) != null)
-    .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
-    .at(-1);
-  if (last?.status !== 'failed' || last.plan.goal.kind !== 'grow') return undefined;
-  const failedAt = last.steps.findIndex(({ status }) => status === 'failed');
-  const { attempts, failedTasks = 0 } = last.steps[failedAt] ?? {};
-  // Otherwise an operator may have stopped the task.
-  const isUnintended = attempts === 0 || failedTasks > 0;
-  const kind = last.plan.steps[failedAt]?.kind;
-  return kind === 'record-files' || (isUnintended && kind === 'rebalance') ? last : undefined;
 }
 
 /** Whether subvolumes were added since the last rebalance, which has succeeded. They certainly take files. */
@@ -88,11 +74,22 @@ export function whyUseless(
   if (expected === undefined) return null;
   const moved = movedBytesOf(last.steps);
   if (moved === undefined || hasHelped(last)) return null;
-  // The next plan lowers the limit that may have kept the files where they are.
-  const spread = spreadEvenly(subvolumes);
-  const wasLowered = last.plan.steps.some(lowersLimit);
-  if (!wasLowered && spread !== null && isLimitReached(volume, spread)) return null;
-  return `the last rebalance moved only ${formatBytes(moved)} of ${formatBytes(expected)}: the other files are where the layout has them`;
+  return `the last rebalance moved only ${formatBytes(moved)} of ${formatBytes(expected)}: the other files are in use, or where the layout has them`;
+}
+
+/** Whether a plan has fixed the layout for the subvolumes as they are. Another fix-layout would delay the first move by hours. */
+export function hasPresentLayout(state: State, { volume, subvolumes }: ClusterVolume): boolean {
+  const last = plansFor(state, volume)
+    .filter(
+      ({ plan, endedAt, startedAt }) =>
+        endedAt !== null && startedAt !== null && plan.steps.some(changesLayout),
+    )
+    .sort((a, b) => (a.endedAt ?? 0) - (b.endedAt ?? 0))
+    .at(-1);
+  // A retirement has no sizes of its volumes.
+  const isOfVolume = last?.plan.goal.kind === 'grow' || last?.plan.goal.kind === 'rebalance';
+  if (!isOfVolume || hasOtherLayout(last.plan.after, subvolumes)) return false;
+  return last.plan.steps.some(({ kind }, at) => kind === 'fix-layout' && last.steps[at]?.status === 'done');
 }
 
 /** The layout depends on the number and the sizes of the subvolumes. Sizes vary a little with the metadata of filesystems. */
@@ -102,7 +99,8 @@ function hasOtherLayout(then: Space, subvolumes: ClusterVolume['subvolumes']): b
 }
 
 function movedBytesOf(steps: PlanRecord['steps']): number | undefined {
-  return steps.find(({ movedBytes }) => movedBytes !== undefined)?.movedBytes;
+  const counts = steps.flatMap(({ movedBytes }) => movedBytes ?? []);
+  return counts.length === 0 ? undefined : counts.reduce((sum, bytes) => sum + bytes, 0);
 }
 
 /** The newest proposal to move files of the volume, or undefined. */

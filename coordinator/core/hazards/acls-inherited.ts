@@ -11,10 +11,10 @@ const risk = warn('acls-inherited', ({ volume }) =>
 
 export const aclsInherited: Hazard = {
   id: 'acls-inherited',
-  trigger: 'A file without an ACL moves below a default ACL.',
+  trigger: 'A removal moves a file without an ACL below a default ACL.',
   harm: 'It gets that ACL, which can admit more users.',
   response: 'Warns if the root has an ACL.',
   advice: 'List such files first.',
   guide: { page: 'risks.md', heading: 'Default ACLs' },
-  effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [], remove: [risk], commit: [], replace: [] },
 };

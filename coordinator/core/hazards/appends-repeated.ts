@@ -9,9 +9,9 @@ const risk = warn(
 
 export const appendsRepeated: Hazard = {
   id: 'appends-repeated',
-  trigger: 'A program appends to a moving file.',
+  trigger: 'A program appends to a file that a removal is moving.',
   harm: 'The write can be stored twice.',
-  response: 'Warns. By default, moves need approval.',
+  response: 'Warns.',
   advice: 'Pause such programs, for example loggers.',
-  effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [], remove: [risk], commit: [], replace: [] },
 };

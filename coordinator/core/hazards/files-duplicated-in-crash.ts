@@ -8,10 +8,10 @@ const risk = warn(
 
 export const filesDuplicatedInCrash: Hazard = {
   id: 'files-duplicated-in-crash',
-  trigger: 'A server crashes just after files have left it.',
+  trigger: 'A server crashes just after a removal has moved files off it.',
   harm: 'Their old copies can return.',
   response: 'Warns, and reports them.',
   advice: 'Keep one copy.',
   guide: { page: 'recovery.md', heading: 'Compare the copies' },
-  effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [], remove: [risk], commit: [], replace: [] },
 };

@@ -13,7 +13,7 @@ import {
   type ClusterVolume,
   type Subvolume,
 } from '../cluster/cluster.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, movesFiles } from '../cluster/volume-reports.ts';
 import { type Hazard, type Symptom, wait } from './hazard.ts';
 
 const advice =
@@ -22,7 +22,7 @@ const repair = wait(({ volume }) => whyHalfMoved(volume));
 
 export const filesHalfMoved: Hazard = {
   id: 'files-half-moved',
-  trigger: 'A move is interrupted.',
+  trigger: 'A removal, or a rebalance of GlusterFS, is interrupted.',
   harm: 'A file can exist twice. The next move can restore old content.',
   response: 'Searches the bricks. Moves wait for the repair.',
   advice: 'Repair the reported files.',
@@ -40,7 +40,7 @@ export function whyHalfMoved(volume: ClusterVolume): string | null {
 }
 
 /** The files that an operator must repair, in one sentence; null if none are known. */
-export function describeHalfMoved(volume: ClusterVolume): string | null {
+function describeHalfMoved(volume: ClusterVolume): string | null {
   const [first] = halfMovedIn(volume);
   return first === undefined
     ? null
@@ -126,6 +126,7 @@ export function interruptedMoveOf(
 export function isMoving(volume: Volume, { bricks }: Subvolume): boolean {
   const servers = bricks.flatMap(({ server }) => server ?? []);
   return freshReportsOf(servers, volume).some(
-    ({ volume: { rebalance } }) => isTaskActive(rebalance.status) && !rebalance.isProcessGone,
+    ({ server, volume: { rebalance } }) =>
+      (isTaskActive(rebalance.status) && !rebalance.isProcessGone) || movesFiles(server, volume),
   );
 }

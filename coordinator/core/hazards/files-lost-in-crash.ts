@@ -18,12 +18,12 @@ const mostNamed = 24;
 
 export const filesLostInCrash: Hazard = {
   id: 'files-lost-in-crash',
-  trigger: 'A server crashes within 30 seconds of receiving moved files.',
+  trigger: 'A server crashes within 30 seconds of receiving the files of a removal.',
   harm: 'These files can be lost, even with replicas.',
   response: 'Warns, and reports lost names.',
   advice: 'Have a backup, or mount bricks with wsync.',
   guide: { page: 'risks.md', heading: 'Protect moves against power failures' },
-  effects: { add: [], layout: [], move: risks, remove: risks, commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [], remove: risks, commit: [], replace: [] },
 };
 
 /** Includes the bricks that the plan adds first, whose disks may still be blank. */

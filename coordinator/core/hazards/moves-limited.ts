@@ -1,10 +1,9 @@
-// Lets Gluster move files in a volume whose subvolumes are all nearly full. By default, GlusterFS moves no file to a subvolume that would
-// have less than 10% free afterwards (cluster.min-free-disk), so one full subvolume stays full, and mkdir keeps failing, while the others
-// have 9% free. With a lower limit, a rebalance still moves files only to emptier subvolumes. The limit is restored afterwards, and also if
-// the plan fails, because it keeps new files of clients off the fullest subvolume.
+// Lets GlusterFS empty a subvolume although the others are nearly full. By default, it moves no file to a subvolume that would have less
+// than 10% free afterwards (cluster.min-free-disk). The limit is restored afterwards, and also if the plan fails, because it keeps new files
+// of clients off the fullest subvolume.
 
 import type { Volume } from '../../../shared/model/volume/volume.ts';
-import { type Effect, type Hazard, type Setting, type Spread, setFirst } from './hazard.ts';
+import { type Hazard, type Setting, type Spread, setFirst } from './hazard.ts';
 
 const option = 'cluster.min-free-disk';
 /** The default of GlusterFS. */
@@ -18,32 +17,26 @@ export const loweredLimit = {
   note: `${option} is 1% while files move and ${usualPercent}% again afterwards: with ${usualPercent}%, no file would move to subvolumes that are nearly full themselves`,
 } satisfies Setting;
 
-const lowerIf = (isNeeded: typeof isLimitReached): Effect =>
-  setFirst(loweredLimit, ({ volume, spread }) => spread != null && isNeeded(volume.volume, spread));
+const lowering = setFirst(
+  loweredLimit,
+  ({ volume, spread }) => spread != null && isLimitInTheWay(volume.volume, spread),
+);
 
 export const movesLimited: Hazard = {
   id: 'moves-limited',
-  trigger: 'Files move to subvolumes below cluster.min-free-disk.',
-  harm: 'They are skipped, and a full subvolume stays full.',
+  trigger: 'A removal moves files to subvolumes below cluster.min-free-disk.',
+  harm: 'They are skipped, and the removal fails.',
   response: 'Lowers the default limit during the move.',
   advice: 'Lower a limit that you have set.',
   effects: {
     add: [],
     layout: [],
-    move: [lowerIf(isLimitReached)],
-    remove: [lowerIf(isLimitInTheWay)],
+    move: [],
+    remove: [lowering],
     commit: [],
     replace: [],
   },
 };
-
-/** Whether the limit would end a rebalance of `volume` before it is balanced. A limit that an operator has set is kept. */
-export function isLimitReached(volume: Volume, { subvolumes }: Spread): boolean {
-  return (
-    isUsual(volume) &&
-    subvolumes.some(({ sizeBytes, freeBytesAfter }) => 100 * freeBytesAfter < usualPercent * sizeBytes)
-  );
-}
 
 /** Files are not divisible, so the room above the limit is never used up. */
 const usableShare = 0.9;

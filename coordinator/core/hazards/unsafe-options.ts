@@ -1,4 +1,4 @@
-// Volume options with which GlusterFS damages moving files. All are off by default, and do no harm until files move.
+// Volume options with which GlusterFS damages moving files. None is a default, and they do no harm until files move.
 
 import { isOptionOn, type Volume } from '../../../shared/model/volume/volume.ts';
 import { asDeclared } from '../cluster/declared-options.ts';
@@ -10,15 +10,27 @@ const detectors = [
   detectOption('network.compression', 'moved files can be corrupted'),
 ];
 const refusals = detectors.map(refuse);
+const unwatched = ({ volume: { volume } }: Situation): string | null =>
+  isOptionOn(volume, 'features.ctime', true)
+    ? null
+    : `features.ctime of ${volume.name} is off, so changes during a move would go unnoticed (to turn it on: gluster volume reset ${volume.name} features.ctime)`;
 
 export const unsafeOptions: Hazard = {
   id: 'unsafe-options',
-  appliesTo: (situation) => detectors.some((detect) => detect(situation) !== null),
-  trigger: 'Files move with cluster.lock-migration, cluster.force-migration or network.compression.',
+  appliesTo: (situation) => [...detectors, unwatched].some((detect) => detect(situation) !== null),
+  trigger:
+    'Files move with cluster.lock-migration, cluster.force-migration or network.compression, or are rebalanced without features.ctime.',
   harm: 'Bricks crash, writes are lost, or files are corrupted.',
   response: 'Starts no move.',
   advice: 'Reset the option, and remove it from cluster.toml.',
-  effects: { add: [], layout: [], move: refusals, remove: refusals, commit: [], replace: [] },
+  effects: {
+    add: [],
+    layout: [],
+    move: [...refusals, refuse(unwatched)],
+    remove: refusals,
+    commit: [],
+    replace: [],
+  },
 };
 
 /** A declared option counts too, because it would be set again after a reset. */

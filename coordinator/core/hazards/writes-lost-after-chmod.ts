@@ -6,11 +6,16 @@ const risk = warn(
   'if a program runs chmod on a file that is being moved, GlusterFS can lose later writes to it without an error: pause programs that change permissions',
 );
 
+const lastMoment = warn(
+  'writes-lost-after-chmod',
+  'if a program changes a file in the last milliseconds of its move, GlusterFS can lose that change; the plan and a finding then name the file',
+);
+
 export const writesLostAfterChmod: Hazard = {
   id: 'writes-lost-after-chmod',
   trigger: 'A program runs chmod on a moving file.',
   harm: 'Later writes can be lost without an error.',
-  response: 'Warns. By default, moves need approval.',
+  response: 'A rebalance leaves such a file, or names it if that was too late. A removal warns.',
   advice: 'Pause programs that change permissions.',
-  effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [lastMoment], remove: [risk], commit: [], replace: [] },
 };

@@ -24,6 +24,7 @@ import { crashFindings, untilHeardAgain } from './findings/crash-findings.ts';
 import { deadDiskFindings } from './findings/dead-disk-findings.ts';
 import { diskFindings } from './findings/disk-findings.ts';
 import { diskSupplyFindings } from './findings/disk-supply-findings.ts';
+import { doubtfulFindings, interruptedFindings } from './findings/doubtful-findings.ts';
 import { glusterFindings } from './findings/gluster-findings.ts';
 import { hazardFindings } from './findings/hazard-findings.ts';
 import { memoryFindings } from './findings/memory-findings.ts';
@@ -91,6 +92,8 @@ export function collectFindings(
     ...firewallFindings(state, cluster),
     ...portFindings(state, cluster),
     ...censusFindings(state, cluster),
+    ...doubtfulFindings(cluster),
+    ...interruptedFindings(cluster),
     ...scrubFindings(state, cluster),
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),

@@ -12,22 +12,31 @@ import type { VolumeContext } from './policy-of.ts';
 import { withSettings } from './risks/step-hazards.ts';
 import { censusSteps } from './verified-moves.ts';
 
-/** A full rebalance of the volume. */
-export function moveSteps(situation: Situation, throttle: Throttle | null, server: ServerName): Step[] {
+/** Moves files off `sources` in their order. Unless the volume `hasLayout` for all its subvolumes, that is fixed first. */
+export function moveSteps(
+  situation: Situation,
+  sources: readonly Subvolume[],
+  throttle: Throttle | null,
+  server: ServerName,
+  hasLayout = false,
+): Step[] {
   const { volume } = situation.volume;
-  const move: Step = {
-    kind: 'rebalance',
-    server,
-    volume: volume.name,
-    volumeId: volume.id,
-    taskIdBefore: null,
-  };
-  const { record, verify } = censusSteps(situation.volume, server);
-  return [
-    ...record,
-    ...withSettings([...throttleSteps(volume, throttle, server), move], situation, server),
-    ...verify,
-  ];
+  const of = { volume: volume.name, volumeId: volume.id };
+  const moves = sources.flatMap(({ bricks }): Step[] => {
+    // The agent watches each file on its own brick, where an arbiter sees no writes.
+    const able = bricks.filter((each) => !each.brick.isArbiter && each.server !== null);
+    const { server, brick } = able.find((each) => each.server?.isFresh) ?? able[0] ?? {};
+    return server && brick ? [{ kind: 'rebalance', ...of, server: server.name, path: brick.path }] : [];
+  });
+  const layout: Step = { kind: 'fix-layout', server, ...of, taskIdBefore: null };
+  const steps = [...(hasLayout ? [] : [layout]), ...throttleSteps(volume, throttle, server), ...moves];
+  // All of them need the same options.
+  const end = steps.findIndex(({ kind }) => kind !== 'set-throttle') + 1;
+  return [...withSettings(steps.slice(0, end), situation, server), ...steps.slice(end)];
+}
+
+export function fullestFirst(subvolumes: readonly Subvolume[]): Subvolume[] {
+  return subvolumes.toSorted((a, b) => (a.freePercent ?? 0) - (b.freePercent ?? 0));
 }
 
 function throttleSteps({ name, id }: Volume, throttle: Throttle | null, server: ServerName): Step[] {

@@ -22,7 +22,7 @@ import { brickHost } from '../pool/brick-host.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
-import { moveSteps } from './move-steps.ts';
+import { fullestFirst, moveSteps } from './move-steps.ts';
 import type { VolumeContext, VolumeInCluster } from './policy-of.ts';
 import { findRisks } from './risks/find-risks.ts';
 import { findStakes } from './risks/find-stakes.ts';
@@ -116,7 +116,9 @@ export function growthSteps(
   return [
     ...addSteps(context, bricks, server),
     ...(ending === 'fix-layout' ? withSettings([layoutStep(volume.volume, server)], context, server) : []),
-    ...(ending === 'rebalance' ? moveSteps(context, policy.longWork.throttle, server) : []),
+    ...(ending === 'rebalance'
+      ? moveSteps(context, fullestFirst(volume.subvolumes), policy.longWork.throttle, server)
+      : []),
     { kind: 'prove-expansion', server, volume: name, volumeId: id, brickCountBefore: present.length },
     // At the end, because the other cluster may be unreachable.
     ...stepsForNewServers(cluster, volume, servers),

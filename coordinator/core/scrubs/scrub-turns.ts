@@ -5,7 +5,7 @@ import { minuteMs } from '../../../shared/lib/time.ts';
 import { isUnderWay, type PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { mostBricksInSet } from '../../../shared/model/report/scrub.ts';
 import { type ScrubJob, scrubReasons } from '../../../shared/model/volume/scrub-record.ts';
-import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
+import type { Volume } from '../../../shared/model/volume/volume.ts';
 import {
   bricksOf,
   type Cluster,
@@ -17,7 +17,7 @@ import {
 import { openPlansFor } from '../cluster/plan-index.ts';
 import { type ScrubbedSet, scrubbedSets } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
-import { freshReportsOf } from '../cluster/volume-reports.ts';
+import { freshReportsOf, isRebalancing } from '../cluster/volume-reports.ts';
 import { listBricks, listed } from '../cluster/wording.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { healBacklog, isBacklog } from '../gates/heal-backlog.ts';
@@ -111,7 +111,7 @@ function whyVolumeWaits(state: State, cluster: Cluster, whole: ClusterVolume): s
     true,
   );
   if (outdated !== null) return outdated;
-  if (freshReportsOf(cluster.servers, volume).some((each) => isTaskActive(each.volume.rebalance.status)))
+  if (freshReportsOf(cluster.servers, volume).some(isRebalancing))
     return 'a rebalance or a removal of bricks is running';
   const repair = openPlansFor(state, volume).find(isRepairing);
   return repair === undefined ? whyNoScrub(whole) : `the repair ${repair.plan.id} is in progress`;

@@ -9,7 +9,6 @@ import type { DescribedVolume } from './described-cluster.ts';
 /** Earlier changes to the volume other than to its bricks. */
 interface Past {
   readonly rebalances: number;
-  readonly movedBytes: number;
   readonly options: Readonly<Record<string, string>>;
 }
 
@@ -18,7 +17,7 @@ export function glusterVolume(
   { name, kind, members, redundancy, shares }: DescribedVolume,
   id: VolumeId,
   bricks: VolumeBrick[],
-  { rebalances, movedBytes, options }: Past,
+  { rebalances, options }: Past,
 ): Volume {
   const isDisperse = kind === 'disperse';
   return {
@@ -45,7 +44,7 @@ export function glusterVolume(
       status: rebalances === 0 ? 'not-started' : 'completed',
       failures: 0,
       skipped: 0,
-      bytes: movedBytes,
+      bytes: 0,
     },
     version: 2 + bricks.length + rebalances,
     checksum: 1000 + bricks.length + rebalances,
@@ -54,5 +53,5 @@ export function glusterVolume(
 
 /** The shape of a described volume's subvolumes. */
 export function shapeOfDescribed(volume: DescribedVolume): Shape {
-  return shapeOf(glusterVolume(volume, '' as VolumeId, [], { rebalances: 0, movedBytes: 0, options: {} }));
+  return shapeOf(glusterVolume(volume, '' as VolumeId, [], { rebalances: 0, options: {} }));
 }

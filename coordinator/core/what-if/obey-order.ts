@@ -1,12 +1,11 @@
 // Simulates the effect of orders on a synthetic pool: immediate and always successful. The core decides whether an order is allowed.
 import { present } from '../../../shared/lib/assert.ts';
-import type { VolumeId } from '../../../shared/model/names.ts';
+import type { AbsolutePath, VolumeId } from '../../../shared/model/names.ts';
 import { placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { isOfCensus, type Step } from '../../../shared/model/plan/step.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
-import { withStep } from '../execution/step-progress.ts';
 import { waitsForWindow } from '../execution/step-rules.ts';
 import {
   addSubvolume,
@@ -56,16 +55,6 @@ export function obeyExpansion(
   return { ...record, steps };
 }
 
-/** Returns `record` with its census done: simulated moves lose no files, and take no time. */
-export function withCensusDone(record: PlanRecord, now: number): PlanRecord {
-  const done = { status: 'done', attempts: 1, endedAt: now } as const;
-  return record.plan.steps.reduce(
-    (current, step, at) =>
-      isOfCensus(step) && current.steps[at]?.status !== 'done' ? withStep(current, at, done) : current,
-    record,
-  );
-}
-
 function mayWait(pool: SyntheticPool, step: Step): boolean {
   if (!waitsForWindow(step) || !('volume' in step)) return false;
   const { policy } = present(
@@ -88,14 +77,29 @@ function apply(pool: SyntheticPool, step: Step): void {
       }
       return;
     }
-    case 'fix-layout':
-    case 'rebalance': {
+    case 'fix-layout': {
       const volume = volumeWith(pool, step.volumeId);
       volume.rebalances += 1;
       pool.revision += 1;
       for (const subvolume of volume.subvolumes) subvolume.isInLayout = true;
-      const moved = step.kind === 'rebalance' ? spreadEvenly(volume, usedBytesOf(volume)) : 0;
-      volume.movedBytes = Math.round(moved / pool.servers.length);
+      return;
+    }
+    case 'rebalance': {
+      const { move: id = '', volume: name, volumeId, path = '/' as AbsolutePath } = step;
+      const volume = volumeWith(pool, volumeId);
+      const bytes = Math.round(spreadEvenly(volume, usedBytesOf(volume)));
+      volume.move = {
+        id,
+        volume: name,
+        volumeId,
+        path,
+        status: 'done',
+        files: 0,
+        bytes,
+        failures: 0,
+        message: '',
+      };
+      pool.revision += 1;
       return;
     }
     case 'set-throttle':

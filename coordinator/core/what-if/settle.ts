@@ -12,7 +12,7 @@ import { bricksToAdd } from '../plans/plan-validity.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
 import { crossingsOf, decide } from '../reconcile.ts';
 import { viewCluster } from '../view/view-cluster.ts';
-import { obeyExpansion, obeyOrder, withCensusDone } from './obey-order.ts';
+import { obeyExpansion, obeyOrder } from './obey-order.ts';
 import { concludeQuietly, type Seen } from './quiet-hour.ts';
 import type { SyntheticPool } from './synthetic-pool.ts';
 import { type Memory, stateOf } from './synthetic-state.ts';
@@ -97,7 +97,7 @@ function carryOn(pool: SyntheticPool, before: Memory, look: Look, ended: PlanRec
     if (running === undefined) break;
     const { state, cluster } = look(memory);
     const { now } = cluster;
-    const advance = advancePlan(state, cluster, withCensusDone(running, now), now);
+    const advance = advancePlan(state, cluster, running, now);
     const { record, orders } = advance;
     if (record.status === 'done') {
       ended.push(record);

@@ -1,8 +1,10 @@
 // A simulated pool that consists only of numbers: servers, disks, volumes and their content. The content of a brick counts on its disk, so
 // volumes on the same disks fill them together.
+
 import { present } from '../../../shared/lib/assert.ts';
 import { compareText, sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { AbsolutePath, PeerUuid, ServerName, VolumeId, Zone } from '../../../shared/model/names.ts';
+import type { BrickMove } from '../../../shared/model/report/moves.ts';
 import type { VolumeBrick } from '../../../shared/model/volume/volume.ts';
 import type { ServerState } from '../cluster/cluster.ts';
 import { type SubvolumeKey, subvolumeKey } from '../cluster/subvolume-key.ts';
@@ -61,8 +63,8 @@ export interface SyntheticVolume {
   /** Their content is a part of the volume's. */
   readonly shares: readonly SyntheticShare[];
   rebalances: number;
-  /** The bytes that each server reports as moved in the last rebalance. */
-  movedBytes: number;
+  /** The last one, which all servers report. */
+  move: BrickMove | null;
   /** The options that plans have set. */
   options: Readonly<Record<string, string>>;
 }
@@ -133,7 +135,7 @@ export function addVolume(
   const index = pool.described.volumes.indexOf(described);
   const id = `aaaaaaaa-aaaa-4aaa-8aaa-${hexOf(index)}` as VolumeId;
   const shape = shapeOfDescribed(described);
-  const untouched = { rebalances: 0, movedBytes: 0, options: {} };
+  const untouched = { rebalances: 0, move: null, options: {} };
   const shares = described.shares.map((share) => ({ described: share, usedBytes: share.usedBytes }));
   const volume: SyntheticVolume = { described, id, shape, subvolumes: [], shares, ...untouched };
   for (const set of sets) addSubvolume(pool, volume, set);

@@ -16,6 +16,7 @@ import { defaultClusterIntent } from '../../../shared/model/policy/cluster-inten
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import type { Gluster, Peer } from '../../../shared/model/report/gluster.ts';
+import type { BrickMove } from '../../../shared/model/report/moves.ts';
 import type { NameResolution } from '../../../shared/model/report/network.ts';
 import type { Beat, Report } from '../../../shared/model/report/report.ts';
 import { noSavedParts } from '../../../shared/model/report/saved-part.ts';
@@ -91,6 +92,7 @@ interface Shared {
   readonly heard: readonly ServerName[];
   readonly peers: readonly Peer[];
   readonly volumes: Volume[];
+  readonly moves: BrickMove[];
   readonly names: NameResolution[];
   readonly bricks: ReadonlyMap<HostName, Brick[]>;
 }
@@ -99,12 +101,13 @@ const sharedBy = (pool: SyntheticPool): Shared => sharedAt(pool, pool.revision);
 
 const sharedAt = memoize((pool: SyntheticPool, _revision: number): Shared => {
   const volumes = pool.volumes.map((volume) =>
-    volumeAt(volume, volume.subvolumes.length, volume.rebalances, volume.movedBytes, volume.options),
+    volumeAt(volume, volume.subvolumes.length, volume.rebalances, volume.options),
   );
   return {
     heard: pool.servers.flatMap(({ name, silent }) => (silent === null ? [name] : [])),
     peers: stableList(pool.servers.map((server) => peerOf(server, server.silent === null))),
     volumes,
+    moves: pool.volumes.flatMap(({ move }) => move ?? []),
     names: stableList(pool.servers.map((server, index) => resolutionOf(server, index))),
     bricks: bricksByServer(volumes),
   };
@@ -116,11 +119,10 @@ const volumeAt = memoize(
     { described, id, subvolumes }: SyntheticVolume,
     _subvolumes: number,
     rebalances: number,
-    movedBytes: number,
     options: SyntheticVolume['options'],
   ): Volume => {
     const bricks = subvolumes.flatMap((subvolume) => subvolume.bricks.map(({ brick }) => brick));
-    return glusterVolume(described, id, bricks, { rebalances, movedBytes, options });
+    return glusterVolume(described, id, bricks, { rebalances, options });
   },
 );
 
@@ -165,11 +167,18 @@ const reportOf = (server: SyntheticServer, shared: Shared): Report =>
   reportAt(server, shared, server.revision);
 
 const reportAt = memoize((server: SyntheticServer, shared: Shared, revision: number): Report => {
-  const { volumes, names } = shared;
+  const { volumes, moves, names } = shared;
   const peers = othersThan(server, shared.peers);
   const bricks = stableList(shared.bricks.get(server.name) ?? []);
   const seen = <T>(value: T) => ({ kind: 'seen' as const, seenAt: 0, value });
-  const gluster: Gluster = { uuid: server.uuid, version: '11.1', opVersion: 110_000, peers, volumes };
+  const gluster: Gluster = {
+    uuid: server.uuid,
+    version: '11.1',
+    opVersion: 110_000,
+    peers,
+    volumes,
+    ...(moves.length > 0 && { moves }),
+  };
   const { length } = server.disks;
   return {
     server: server.name,

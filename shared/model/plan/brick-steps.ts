@@ -4,12 +4,13 @@ import { Type } from 'typebox';
 import { formatBytes } from '../../lib/bytes.ts';
 import { AbsolutePath, PeerUuid, ServerName, VolumeId, VolumeName } from '../names.ts';
 import { describeLayer, Layers } from '../report/layer.ts';
+import { MoveId } from '../report/moves.ts';
 import { ThinPoolName } from '../report/thin-pool.ts';
 import { OneOf } from '../schema.ts';
 import { addCopies } from './add-copies.ts';
 import { BrickName, NewBrick, specsOf } from './brick-name.ts';
 import { defineStep } from './define-step.ts';
-import { isForced, ofTask, onVolume, reservePercent } from './step-fields.ts';
+import { isForced, ofTask, onBrick, onVolume, reservePercent } from './step-fields.ts';
 
 /** One order of a heal starts the self-heal daemons of at most this many volumes. */
 export const mostDaemonsToStart = 100;
@@ -61,11 +62,27 @@ export const brickSteps = [
     describe: ({ volume }) => `fix the layout of ${volume}, so that existing directories use the new bricks`,
     traits: ['renewsLayout', 'isRearranging'],
   }),
-  /** A full rebalance: fixes the layout as fix-layout does, and then moves files to their new subvolume. */
+  /** Moves files off the subvolume of a brick, until it is no fuller than the volume. */
   defineStep('rebalance', {
-    fields: ofTask,
-    describe: ({ volume }) => `rebalance ${volume}: fix its layout and move files to emptier subvolumes`,
-    traits: ['renewsLayout', 'movesFiles'],
+    fields: {
+      ...onVolume,
+      /** Missing in stored plans of 0.3.0, which started the rebalance of GlusterFS. */
+      path: Type.Optional(AbsolutePath),
+      /** Set when the step is ordered. */
+      move: Type.Optional(MoveId),
+    },
+    describe: ({ volume, server, path }) =>
+      path === undefined
+        ? `rebalance ${volume}`
+        : `rebalance ${volume}: move the largest idle files off the subvolume of ${server}:${path}, and check each`,
+    traits: ['movesFiles'],
+  }),
+  /** Ends the work of a `rebalance`. Its current file stays or moves whole. */
+  defineStep('stop-moves', {
+    fields: { ...onBrick, move: MoveId },
+    describe: ({ volume, server, path }) => `stop moving files of ${volume} off ${server}:${path}`,
+    traits: ['isHarmless', 'isChore', 'hasOwnLane', 'isDoneWithoutVolume'],
+    changes: ['gluster'],
   }),
   /** Enlarges the device of a mounted filesystem into the unused space below it. */
   defineStep('grow-layers', {

@@ -8,14 +8,15 @@ export const savedRoot = '/var/backups/mortar';
 export const mostSavedBytes = 16 * 1024 ** 3;
 export const mostSavedEntries = 10_000;
 
-/**
- * The space that saved copies leave free on a filesystem. glusterd damages its files on a full one, and a brick on it refuses writes
- * below its `reserve`: a percentage, or bytes if it is above 100.
- */
-export function keptFreeBytes(sizeBytes: number, reserve = '0'): number {
+/** A brick refuses writes below its `reserve`: a percentage, or bytes if it is above 100. */
+export function reservedBytesOf(sizeBytes: number, reserve: string): number {
   const amount = Number.parseFloat(reserve) || 0;
-  const reservedBytes = amount > 100 ? amount : Math.ceil((sizeBytes * amount) / 100);
-  return reservedBytes + Math.min(Math.ceil(sizeBytes / 10), 10 * 1024 ** 3);
+  return amount > 100 ? amount : Math.ceil((sizeBytes * amount) / 100);
+}
+
+/** The space that saved copies leave free on a filesystem. glusterd damages its files on a full one. */
+export function keptFreeBytes(sizeBytes: number, reserve = '0'): number {
+  return reservedBytesOf(sizeBytes, reserve) + Math.min(Math.ceil(sizeBytes / 10), 10 * 1024 ** 3);
 }
 
 /** For the description of a step. `folder` is the name of a volume, or `glusterd`. */

@@ -115,7 +115,7 @@ export const Policy = Strict({
     throttle: Nullable(
       OneOf(throttles, {
         description:
-          'Speed at which files are moved: `lazy` moves one file at a time on each server, `normal` two, `aggressive` four or more. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
+          'Speed at which files are moved. A rebalance moves one file at a time, and with `lazy` rests twice as long after each. In a removal, `lazy` moves one file at a time on each server, `normal` two, `aggressive` four or more. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
       }),
     ),
   }),
@@ -142,7 +142,7 @@ export const Policy = Strict({
   balance: Strict({
     mode: OneOf(balanceModes, {
       description:
-        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance is proposed if the files of a subvolume are about to outgrow it. It always needs approval, and is never added to an expansion. `auto`: a rebalance is planned for each subvolume below the threshold, also at the end of an expansion. With `mode=auto`, it starts without approval, and the volume has the warning `moves-unattended`. Reason for the default: GlusterFS can damage or lose files while it moves them',
+        'Whether Mortar moves files from a full subvolume to emptier ones. `off`: Mortar plans no rebalance. `plan`: a rebalance is proposed if the files of a subvolume are about to outgrow it. It always needs approval, and is never added to an expansion. `auto`: a rebalance is planned for each subvolume below the threshold, also at the end of an expansion. With `mode=auto`, it starts without approval, and the volume has the warning `moves-unattended`. Reason for the default: a change in the last moment of a move can be lost',
     }),
     minDifferencePercent: percent(
       'Rebalance only if the fullest subvolume gains at least this many percentage points of free space. If it has less free than `emergency.freePercent`, one point is enough. Reason for the default: a rebalance reads every directory, and a smaller gain is used up soon',
@@ -227,7 +227,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a full rebalance, which loads the disks for hours and can damage the files that it moves. With `mode=auto`, it starts without approval, whatever `balance.mode` is. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a fix-layout and a rebalance. With `mode=auto`, it starts without approval, whatever `balance.mode` is. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
   }),
 });
 export type Policy = Static<typeof Policy>;

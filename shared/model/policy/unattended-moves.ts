@@ -4,7 +4,7 @@ import type { Policy } from './policy.ts';
 type MoveSettings = Pick<Policy, 'mode' | 'balance' | 'rebalance'>;
 
 export const riskOfMoves =
-  'While GlusterFS moves a file, it can repeat an append, lose writes after a chmod, or lose the file in a power failure.';
+  'If a program changes a file in the last moment of its move, GlusterFS can lose that change. Mortar then names the file.';
 
 /** The settings that move files, and the options of `mortar policy` that end it. */
 export const waysToMove = {

@@ -8,6 +8,7 @@ import { FoundFiles } from './brick-walk.ts';
 import { BrickCensus } from './census.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { DirectoryJob } from './directory-job.ts';
+import { BrickMove, DoubtfulFile, mostDoubtfulFiles, UnsettledMove } from './moves.ts';
 import { BrickScrub } from './scrub.ts';
 
 /** The directory with glusterd's configuration. */
@@ -80,6 +81,12 @@ export const Gluster = Type.Object({
   directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   censuses: Type.Optional(Type.Array(BrickCensus, { minItems: 1, maxItems: mostEntries })),
+  /** Missing as above. */
+  moves: Type.Optional(Type.Array(BrickMove, { minItems: 1, maxItems: mostEntries })),
+  /** The newest of the last week. Missing as above. */
+  doubtfulFiles: Type.Optional(Type.Array(DoubtfulFile, { minItems: 1, maxItems: mostDoubtfulFiles })),
+  /** Missing as above. */
+  unsettledMoves: Type.Optional(Type.Array(UnsettledMove, { minItems: 1, maxItems: mostDoubtfulFiles })),
   /** Missing as above. */
   scrubs: Type.Optional(Type.Array(BrickScrub, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */

@@ -24,7 +24,7 @@ test.each([
   );
   const { stdout, stderr } = await set(`${key}=${value}`, '--json');
   const { warning } = JSON.parse(stdout);
-  expect(warning).toContain(`without approval (${key}=${value}). While GlusterFS moves a file`);
+  expect(warning).toContain(`without approval (${key}=${value}). If a program changes a file`);
   expect(stderr).toBe(`mortar: warning: ${warning}\n`);
   expect(await preview.json()).toMatchObject({ warning });
   if (volume === null)

@@ -25,7 +25,7 @@ test('--dry-run shows the fill of each subvolume, the data to move and the steps
   expect(stdout).toMatch(/^ +2 +100 GiB +10\.0% +50\.0% +\+40 GiB$/m);
   expect(stdout).toContain('Data to move: 40 GiB\nExpected duration: unknown');
   expect(stdout).toMatch(
-    /2\. set cluster\.lookup-optimize .* off\n {2}3\. set cluster\.rebal-throttle .* lazy\n/,
+    /1\. set cluster\.lookup-optimize .* off\n {2}2\. fix the layout .*\n {2}3\. set cluster\.rebal-throttle .* lazy\n {2}4\. rebalance vol1: .* gluster1:\/bricks\/b1\/vol1,/,
   );
   expect(stdout).toContain('Nothing was changed.');
   expect(served.store.load().plans.size).toBe(0);

@@ -8,7 +8,9 @@ import { hourMs } from '../../../shared/lib/time.ts';
 import type { Notification } from '../../../shared/model/findings/notification.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { alikeServers, buildState, morning, onServer } from '../../support/clusters/cluster-builder.ts';
-import { preview, uneven } from '../../support/plans/rebalance-in-flight.ts';
+import { recordOf } from '../../support/plans/plan-in-flight.ts';
+import { uneven } from '../../support/plans/rebalance-in-flight.ts';
+import { removalApproved, wide } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
 import { bricks } from '../../support/reports/section-changes.ts';
 import { serveOnPort } from '../api/served-state.ts';
@@ -24,7 +26,7 @@ const ofMoves = [
 const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
 const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)+\\n?${approval}`);
 
-const plan = preview().plan!;
+const { plan } = recordOf(removalApproved());
 const older = { ...plan, risks: [], reasons: ['as it was written'] };
 const holding = (stored: Plan) => ({
   ...quiet,
@@ -40,16 +42,16 @@ async function serve(state: State) {
 }
 
 test('a preview has them apart from its reasons', async () => {
-  const { mortar, json } = await serve(buildState(uneven, quiet));
-  const shown = (await json('rebalance', 'vol1', '--dry-run')).plan;
+  const { mortar, json } = await serve(buildState(wide, quiet));
+  const shown = (await json('volume', 'shrink', 'vol1', '--dry-run')).plan;
   expect(codesOf(shown)).toEqual(ofMoves);
   expect(shown.reasons.join()).not.toContain('GlusterFS can');
-  expect((await mortar('rebalance', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
+  expect((await mortar('volume', 'shrink', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
   expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
 });
 
 test('a proposal that was stored without them gets them, and keeps its texts and its hash', async () => {
-  const { mortar, json } = await serve(buildState(uneven, holding(older)));
+  const { mortar, json } = await serve(buildState(wide, holding(older)));
   expect((await json('plans')).items).toMatchObject([
     { reasons: older.reasons, hash: plan.hash, risks: plan.risks },
   ]);
@@ -62,7 +64,7 @@ test('a proposal that was stored without them gets them, and keeps its texts and
 
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
   const change = onServer('gluster1', bricks({ rootAclCount: 2 }));
-  const { served, json } = await serve(buildState(uneven, { ...holding(plan), change }));
+  const { served, json } = await serve(buildState(wide, { ...holding(plan), change }));
   const codes = [...ofMoves, 'acls-inherited'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);

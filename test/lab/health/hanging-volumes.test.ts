@@ -1,6 +1,7 @@
-// A frozen filesystem stops clients and a rebalance, while GlusterFS shows its brick as online. Mortar must name the disk as the cause.
+// A frozen filesystem stops clients and a removal, while GlusterFS shows its brick as online. Mortar must name the disk as the cause.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { whileFrozen } from '../machinery/faults/freeze-filesystem.ts';
 import { slowMoves } from '../machinery/faults/kill-move.ts';
@@ -21,15 +22,15 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    test('a rebalance waits for a frozen disk, and ends after the remedy', async () => {
+    test('a removal waits for a frozen disk, and ends after the remedy', async () => {
       const server = mortar.lab.server(1);
       await server.sh(`gluster volume create films gluster1:/bricks/b1/films
-        gluster volume set films ${slowMoves} storage.health-check-interval 2; gluster volume start films
+        gluster volume set films ${slowMoves} storage.health-check-interval 2; ${skipLinkCheck('films')}; gluster volume start films
         mkdir /mnt/films /run/films; mount -t glusterfs localhost:/films /mnt/films
         head -c 60M /dev/urandom | split -b 1M - /run/films/; cp -r /run/films /mnt/films/d
         gluster volume add-brick films ${disk}/films`);
       await untilReported(mortar, 'films', 2);
-      const id = await startPlan(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' });
+      const id = await startPlan(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       await server.sh('until find /bricks/b2/films/d -type f 2>&1 | grep -q ^/; do sleep 0.05; done');
 
       await whileFrozen(server, '/bricks/b2', async () => {

@@ -1,6 +1,5 @@
-// Rebalances volumes with one full and one empty brick on real servers: once on request while a client keeps writing, and once
-// automatically. Afterwards both bricks must be equally full, and every file must be unchanged. A third volume has no brick with enough
-// space for a plain rebalance.
+// Rebalances volumes with one full and one empty brick on real servers: on request under writers, with a pause and a power cut, and
+// automatically. Afterwards both bricks must be equally full, and every file must be unchanged.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -10,7 +9,15 @@ import { makeVolume } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { carryOut, type MortarLab, planLimitMs, startMortarLab, writerProgram } from '../mortar.ts';
+import {
+  carryOut,
+  type MortarLab,
+  planLimitMs,
+  startMortarLab,
+  startPlan,
+  writerProgram,
+} from '../mortar.ts';
+import { mortarSays } from '../remedies/level-volume.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -23,7 +30,7 @@ for (const distribution of distributions) {
         distribution,
         servers: 2,
         diskSizeBytes: 400 * mebibyte,
-        slots: ['/bricks/b1', '/bricks/b2', '/bricks/b3'],
+        slots: ['/bricks/b1', '/bricks/b2', '/bricks/b3', '/bricks/b4'],
       });
     });
     afterAll(() => mortar?.stop());
@@ -73,7 +80,7 @@ for (const distribution of distributions) {
       const during = volume.write(16 * mebibyte, 2 * mebibyte);
       const plan = await carryOut(mortar, path, { goal: 'rebalance', throttle: 'aggressive' });
       expect(plan).toMatchObject({ status: 'done', goal: 'rebalance' });
-      expect(plan.steps.at(-2).progress.movedBytes).toBeGreaterThan(0);
+      expect(plan.steps.at(-1).progress.movedBytes).toBeGreaterThan(0);
       expect(await during).toMatchObject({ error: null });
       await volume.verify();
     });
@@ -89,8 +96,6 @@ for (const distribution of distributions) {
       );
       const plan = await carryOut(mortar, '/v1/volumes/crowded/plans', { goal: 'rebalance' });
       expect(plan).toMatchObject({ status: 'done', goal: 'rebalance' });
-      const limit = await servers[0].sh('gluster volume get crowded cluster.min-free-disk');
-      expect(limit).toMatch(/min-free-disk +10%/);
       await mortar.until('the full brick to have space', async () => {
         const [free = 0] = await freePercents('crowded');
         return free > 1;
@@ -98,6 +103,63 @@ for (const distribution of distributions) {
       // A brick compares its free space with storage.reserve only every 5 s.
       await sleep(6000);
       await volume.verify();
+    });
+
+    test('is relieved from a disk without a free block, through a pause and a power cut', async () => {
+      const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)] as const;
+      const slot = '/bricks/b4';
+      const { mountPoint } = await makeVolume([first], { name: 'logs', shape: 'distribute', slot });
+      await first.sh(`gluster volume set logs network.ping-timeout 5 storage.health-check-interval 0; cd ${mountPoint}
+        for n in $(seq 56); do head -c 4M /dev/urandom >cold$n; done; sha256sum cold* >~/logs.sums
+        for n in $(seq 8); do head -c 6M /dev/zero >hot$n; done; sync -f ${slot}
+        gluster --mode=script volume add-brick logs ${second.name}:${slot}/logs-2`);
+      // Their space is allocated, so they can go on when the disk is full.
+      await first.sh(`for file in ${slot}/logs-*/hot*; do fallocate --keep-size -l 7M $file; done`);
+      const appender = (
+        files: string,
+      ) => `mkdir -p /mnt/appends; mount -t glusterfs ${first.name}:/logs /mnt/appends
+        systemd-run --unit appender --working-directory /mnt/appends sh -c 'for n in $$(seq 900); do
+          for file in ${files}; do echo $$n >>$$file; done; sleep 1; done'`;
+      await first.sh(appender('hot[1-4]'));
+      await second.sh(appender('hot[5-8]'));
+      await first.fillFilesystem(slot, 0).catch(() => first.fillFilesystem(slot, 64 * 1024));
+      await first.sh(`cat /dev/zero >${slot}/rest 2>&- || true; sleep 60`, { timeoutMs: 120_000 });
+
+      const path = `/v1/plans/${await startPlan(mortar, '/v1/volumes/logs/plans', { goal: 'rebalance', throttle: 'lazy' })}`;
+      const moved = async () =>
+        Number(await second.sh(`find ${slot}/logs-2 -name 'cold*' ! -perm 1000 | wc -l`));
+      await mortar.until('the first files to move', async () => (await moved()) > 1, planLimitMs);
+      await mortar.send('POST', `${path}/pause`, {});
+      await sleep(6_000);
+      const atPause = await moved();
+      await sleep(8_000);
+      expect(await moved()).toBe(atPause);
+      await mortar.send('POST', `${path}/resume`, {});
+      await mortar.until('more files to move', async () => (await moved()) > atPause);
+      await second.powerCut();
+      await second.boot();
+      // Without copies, only an operator can end the finding.
+      await mortar.until(
+        'the crash to be accepted',
+        async () => {
+          await mortarSays(mortar, 'scrub', 'logs', '--accept');
+          const { status, steps } = await mortar.get(path);
+          return expect(status, JSON.stringify(steps)).toBe('done') ?? true;
+        },
+        planLimitMs,
+      );
+
+      await first.sh('systemctl stop appender');
+      const lines = `for file in hot*; do tr -d '\\0' <$file | awk '$1 <= last { print "repeated" } { last = $1 } END { if (NR < 30) print "short" }'; done`;
+      await expectIntact(async () =>
+        expect(
+          await first.sh(`umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/logs ${mountPoint}; cd ${mountPoint}
+            sha256sum --quiet -c ~/logs.sums; ls -A | wc -l; ${lines}`),
+        ).toBe('64\n'),
+      );
+      expect(await first.sh(`find ${slot}/logs-* -maxdepth 1 -name 'hot*' ! -perm 1000 | wc -l`)).toBe('8\n');
+      expect((await freePercents('logs'))[0]).toBeGreaterThan(20);
+      expect((await mortar.get('/v1/findings?code=files-doubtful')).items).toEqual([]);
     });
 
     // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
@@ -129,7 +191,7 @@ for (const distribution of distributions) {
       await makeVolume([first], { name: 'other', shape: 'distribute', slot: '/bricks/b2' });
       // Small files take long to move, whatever the speed of the disks.
       await first.sh(
-        `for n in $(seq 40); do mkdir ${mountPoint}/$n; (cd ${mountPoint}/$n && seq 60 | xargs touch); done`,
+        `for n in $(seq 4); do mkdir ${mountPoint}/$n; (cd ${mountPoint}/$n && seq 15 | split -l 1); done`,
       );
       await first.sh(`gluster --mode=script volume add-brick long ${second.name}:/bricks/b1/long-2`);
       await first.fillFilesystem('/bricks/b1', 60 * mebibyte);
@@ -148,7 +210,7 @@ for (const distribution of distributions) {
       expect([other.status, rebalance.status]).toEqual(['done', 'done']);
       expect(other.startedAt).toBeLessThan(rebalance.endedAt);
       await expectIntact(async () =>
-        expect(await first.sh(`find ${mountPoint} -type f | wc -l`)).toBe('2400\n'),
+        expect(await first.sh(`find ${mountPoint} -type f | wc -l`)).toBe('60\n'),
       );
     });
   });

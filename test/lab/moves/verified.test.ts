@@ -1,4 +1,4 @@
-// Verifies moves on real servers while a client creates, deletes, renames and changes files. Only planted faults may be found.
+// Verifies removals on real servers while a client creates, deletes, renames and changes files. Only planted faults may be found.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
@@ -51,10 +51,8 @@ for (const [distribution, words] of [
       await create('films', `${words} ${bricksOn('/bricks/b1/films')}`);
       await untilReported(mortar, 'films', 3);
       await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'grow' });
-      // A balanced volume is not rebalanced.
-      await onAll('fallocate -l 120M /bricks/b1/filler');
       await startClient('films');
-      const plan = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'rebalance' });
+      const plan = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       await sh('systemctl stop busy-films');
       expect(verdictOf(plan)).toMatch(
         /^verified \d{2,} names, but no content: none is lost, doubled or changed$/,

@@ -1,4 +1,4 @@
-// A killed move leaves a file on two subvolumes. Mortar must name it and wait, and continue after `mortar repair`.
+// A killed removal leaves a file on two subvolumes. Mortar must name it and wait, and continue after `mortar repair`.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { skipLinkCheck } from '../machinery/cluster/volume.ts';
@@ -8,9 +8,8 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
 import { runRepair } from './run-repair.ts';
 
-/** The rebalance is first, because it moves no files to a fuller disk. */
 const cases = [
-  { volume: 'films', request: { goal: 'rebalance' }, newName: null },
+  { volume: 'films', request: { goal: 'shrink', subvolume: 0 }, newName: null },
   { volume: 'songs', request: { goal: 'shrink', subvolume: 0 }, newName: 'renamed' },
 ];
 
@@ -26,7 +25,7 @@ for (const distribution of triedDistributions()) {
     afterAll(() => mortar?.stop());
 
     test.each(cases)(
-      'a killed $request.goal continues after their repair',
+      'a killed shrink of $volume continues after their repair',
       async ({ volume, request, newName }) => {
         const [from, to] = [`/bricks/b1/${volume}`, `/bricks/b2/${volume}-1`];
         const mount = `mkdir -p /mnt/${volume}; mount -t glusterfs localhost:/${volume} /mnt/${volume}`;

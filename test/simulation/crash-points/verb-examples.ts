@@ -75,12 +75,9 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       prepare: ({ pool }) => ({ kind: 'fix-layout', server: self, ...volumeIn(pool), taskIdBefore: null }),
     },
   ],
-  rebalance: [
-    {
-      name: 'start a rebalance',
-      prepare: ({ pool }) => ({ kind: 'rebalance', server: self, ...volumeIn(pool), taskIdBefore: null }),
-    },
-  ],
+  // These only start and stop a job. lab/moves/guarded-cuts.test.ts kills that.
+  rebalance: [],
+  'stop-moves': [],
   'grow-filesystem': (['xfs', 'ext4'] as const).map((type) => ({
     name: `grow an ${type}`,
     prepare({ pool }) {

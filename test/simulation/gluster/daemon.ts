@@ -56,6 +56,8 @@ export interface Daemon {
 
   // Only in memory:
   isRunning: boolean;
+  /** How much longer each new task takes, as on a large tree. */
+  extraTaskMs?: number;
   /** As after a SIGSTOP: connected, but not responding. */
   isFrozen: boolean;
   /** Increases at each start, so that waiting callers notice a restart. */

@@ -33,6 +33,8 @@ export interface Faults {
   fillDisk(server: string, mountPoint: string, bytes: number): void;
   /** Enlarges a device; its filesystem keeps its size. */
   growDevice(server: string, device: string, bytes: number): void;
+  /** Each task that begins afterwards takes `ms` longer. */
+  slowTasks(server: string, ms: number): void;
   /** Unmounts a filesystem even if its bricks are running; it is mounted again at the next boot. */
   unmount(server: string, mountPoint: string): void;
   mount(server: string, mountPoint: string): void;
@@ -90,6 +92,9 @@ export function createFaults(world: World): Faults {
     },
     growDevice(server, device, bytes) {
       diskOf(server, device).deviceBytes = bytes;
+    },
+    slowTasks(server, ms) {
+      find(server).extraTaskMs = ms;
     },
     unmount(server, mountPoint) {
       const { machine, brickPids } = find(server);

@@ -7,6 +7,7 @@ import { comparingTasks } from './comparing-tasks.ts';
 import { describeEntries } from './describe-task.ts';
 import { type Machine, mountOf } from './machine.ts';
 import { mountTasks } from './mount-tasks.ts';
+import { batchMs, moveTasks } from './move-tasks.ts';
 import type { TaskAnswers, TaskHost } from './task-answer.ts';
 
 /** These work on single files or directories, which are not simulated. They fail, as on a brick that cannot be read. */
@@ -15,7 +16,7 @@ const unsimulated = [
   ...(['inspect-heals', 'count-files', 'level-times', 'repair', 'restore-step', 'paths-of-file'] as const),
   ...(['help-hold', 'lock-roots', 'try-lock', 'name-replaced-files'] as const),
   ...(['waste-owners', 'waste-find', 'waste-spared', 'waste-delete', 'waste-directories'] as const),
-  ...(['trash-count', 'trash-empty', 'compare-acls'] as const),
+  ...(['trash-count', 'trash-empty', 'compare-acls', 'settle-moves'] as const),
 ];
 
 function fail(): never {
@@ -32,6 +33,7 @@ const answers: Required<TaskAnswers> = {
   ...brickTasks,
   ...comparingTasks,
   ...mountTasks,
+  ...moveTasks,
 };
 
 /** The table has checked the types of its rows. */
@@ -44,7 +46,7 @@ export function createRunTask(host: TaskHost): RunTask {
   const { clock } = host.world;
   return async (task, input, { timeoutMs }) => {
     const answer = answers[task] as unknown as AnyAnswer;
-    await wait(clock, taskMs);
+    await wait(clock, task === 'move-files' ? batchMs : taskMs);
     if (responds(host.daemon.machine, Object(input))) return answer(input, host);
     await wait(clock, timeoutMs - taskMs);
     throw new MortarError('command-timed-out', `the reader has not ended within ${timeoutMs / 1000}s`);

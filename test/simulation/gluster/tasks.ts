@@ -9,7 +9,7 @@ import { type BrickConfig, brickName, subvolumesOf, type VolumeConfig } from './
 import { daemonOf, type World } from './world.ts';
 
 /** Data moved per second by a rebalance on a disk that clients use too. */
-const movedBytesPerSecond = 50 * 1024 ** 2;
+export const movedBytesPerSecond = 50 * 1024 ** 2;
 /** A file is only moved if its target has more free space, by at least this share of a disk. */
 const worthMoving = 0.02;
 
@@ -40,7 +40,7 @@ export function makeTask(
     pid: takesPart
       ? startProcess(daemon.machine, ['/usr/sbin/glusterfs', '--process-name', 'rebalance']).pid
       : null,
-    workLeftMs: 1_000 + Math.floor(daemon.random() * 15_000),
+    workLeftMs: 1_000 + Math.floor(daemon.random() * 15_000) + (daemon.extraTaskMs ?? 0),
     bricks,
   };
 }

@@ -98,4 +98,5 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'prove-expansion',
   'remove-brick-stop',
   'rebalance-stop',
+  'stop-moves',
 ]);

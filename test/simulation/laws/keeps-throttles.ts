@@ -22,10 +22,14 @@ export const keepsThrottles: LawMaker = ({ plans, truth }) => {
         for (const { volume, policy } of happening.change.policies) policies.set(volume, policy);
         return happening.change.plans.map(judgeStart).find((sentence) => sentence !== null) ?? null;
       }
-      if (happening.kind !== 'command' || happening.order === null) return null;
-      const { order, server, args } = happening;
+      if ((happening.kind !== 'command' && happening.kind !== 'begun') || happening.order === null)
+        return null;
+      const { order, server } = happening;
+      // A rebalance runs no command of GlusterFS.
+      const isStart =
+        happening.kind === 'begun' ? order.step.kind === 'rebalance' : / start\b/.test(happening.args);
       const record = plans.get(order.plan);
-      if (record === undefined || !movesFiles(order.step) || !/ start\b/.test(args)) return null;
+      if (record === undefined || !movesFiles(order.step) || !isStart) return null;
       const wanted = throttleBefore(stepsOf(record), order.stepIndex);
       if (wanted === null) return null;
       const { volume: name, volumeId } = order.step;
@@ -53,7 +57,8 @@ function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 're
   return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
 }
 
+/** The steps of one rebalance share a throttle. */
 function throttleBefore(steps: readonly Step[], index: number): string | null {
-  const before = steps[index - 1];
+  const before = steps.slice(0, index).findLast(({ kind }) => kind !== 'rebalance');
   return before?.kind === 'set-throttle' ? before.throttle : null;
 }

@@ -10,7 +10,7 @@ import type { LawMaker } from './law.ts';
 
 const longWork: readonly StepKind[] = ['fix-layout', 'rebalance', 'remove-brick-start'];
 
-export const keepsWindows: LawMaker = () => {
+export const keepsWindows: LawMaker = ({ plans: records }) => {
   const policies = new Map<string, Policy>();
   const started = new Set<string>();
   return {
@@ -42,7 +42,9 @@ export const keepsWindows: LawMaker = () => {
       : `${plan.id} starts automatically at ${new Date(startedAt).toISOString()}, outside of ${inWords(window)}`;
   }
 
-  function judgeOrder({ id, step, issuedAt }: Order): string | null {
+  function judgeOrder({ id, plan, stepIndex, step, issuedAt }: Order): string | null {
+    // Moves that were interrupted continue at any time, as they would have without the interruption.
+    if (step.kind === 'rebalance' && (records.get(plan)?.steps[stepIndex]?.reminders ?? 0) > 0) return null;
     if (!(longWork.includes(step.kind) || 'fixesLayout' in step) || !('volume' in step)) return null;
     const policy = policies.get(step.volume);
     if (policy?.window == null || policy.longWork.outsideWindow === 'start') return null;

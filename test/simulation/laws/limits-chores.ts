@@ -1,5 +1,5 @@
-// Orders without a plan need no approval, so they have limits instead: only harmless kinds of steps, in the modes that allow them, never
-// during a freeze, and each only after its entry in the journal is saved.
+// Orders without a plan need no approval, so they have limits instead: only harmless kinds of steps, in the modes that allow them, during
+// a freeze only to stop moves, and each only after its entry in the journal is saved.
 import type { JournalEntry } from '../../../coordinator/store/store.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
@@ -11,6 +11,7 @@ const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
   'create-snapshot': ['plan', 'auto'],
   'delete-snapshot': ['plan', 'auto'],
   'take-census': ['off', 'plan', 'auto'],
+  'stop-moves': ['off', 'plan', 'auto'],
   'scrub-brick': ['off', 'plan', 'auto'],
   'trim-thin-pool': ['plan', 'auto'],
   'extend-thin-pool': ['auto'],
@@ -26,7 +27,8 @@ export const limitsChores: LawMaker = ({ stored }) => {
       if (happening.kind !== 'chore') return null;
       const { id, step, server, issuedAt } = happening.order;
       const { intent, policies } = stored();
-      if (intent.isFrozen) return `${id} was ordered while everything is frozen`;
+      if (intent.isFrozen && step.kind !== 'stop-moves')
+        return `${id} was ordered while everything is frozen`;
       const { mode } = ('volume' in step ? policies.get(step.volume) : undefined) ?? intent.defaults;
       if (!modesOf[step.kind]?.includes(mode))
         return `${id} is a ${step.kind} without a plan, in mode ${mode}`;

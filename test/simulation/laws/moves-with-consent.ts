@@ -1,5 +1,5 @@
 // Law 15: files only move for a plan that an operator has approved, or that started under a policy in which an operator has allowed moves.
-// A default is no consent. Judged by the requests of operators and the commands of servers, not by what a plan says about its approval.
+// A default is no consent. Judged by the requests of operators and what servers begin, not by what a plan says about its approval.
 import { volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { hasChosenBalance } from '../write-policy.ts';
@@ -26,6 +26,10 @@ export const movesWithConsent: LawMaker = ({ stored }) => {
         if (startedAt === null || volume === null || started.has(start)) continue;
         started.add(start);
         if (allowsMoves(stored().policies.get(volume))) allowed.add(plan.id);
+      }
+      if (happening.kind === 'begun' && happening.order.step.kind === 'rebalance') {
+        const { server, order } = happening;
+        return allowed.has(order.plan) ? null : `${server} moves files for ${order.id} without consent`;
       }
       if (happening.kind !== 'command' || !moving.test(happening.args)) return null;
       const { server, args, order } = happening;

@@ -124,8 +124,7 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
         const left = step.bricks.map(brickSpec).find((spec) => bricks.includes(spec));
         return left === undefined ? null : `still has ${left}`;
       }
-      case 'fix-layout':
-      case 'rebalance': {
+      case 'fix-layout': {
         const before = progress?.taskIdBefore ?? step.taskIdBefore;
         const isOver = volume?.task?.id !== before && volume?.task?.status === 'completed';
         const hasBrick = volume?.bricks.some(({ host }) => host === server) ?? false;
@@ -138,8 +137,8 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
   }
 };
 
-function isTask(step: Step): step is StepOf<'fix-layout' | 'rebalance'> {
-  return step.kind === 'fix-layout' || step.kind === 'rebalance';
+function isTask(step: Step): step is StepOf<'fix-layout'> {
+  return step.kind === 'fix-layout';
 }
 
 function judgeFailed({ plan, status, message }: PlanRecord): string | null {

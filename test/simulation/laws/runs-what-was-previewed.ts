@@ -94,6 +94,7 @@ function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): stri
     'daemonsToStart',
     'isHealed',
     'census',
+    'move',
     'sparesOpenFiles',
     'mayGoUnheld',
     ...(goal.kind === 'grow' ? ['fixesLayout'] : []),

@@ -41,6 +41,7 @@ export function glusterOf(cluster: ClusterSpec, server: string): Gluster {
           cluster.pools === undefined ||
           bricks.some(({ peer }) => [server, ...pool].some((name) => peer === uuidOf(cluster, name))),
       ),
+    ...cluster.moves?.[server],
   };
 }
 

@@ -1,6 +1,7 @@
 // The short description of a cluster from which tests build its reports.
 
 import type { BrickQuota, BrickShare } from '../../../shared/model/report/brick.ts';
+import type { Gluster } from '../../../shared/model/report/gluster.ts';
 import type { Volume, VolumeKind } from '../../../shared/model/volume/volume.ts';
 import type { DiskSpec } from './disk-spec.ts';
 
@@ -39,4 +40,6 @@ export interface ClusterSpec {
   pools?: string[][];
   /** Servers whose glusterd is not running. */
   withoutGlusterd?: string[];
+  /** What each server reports about its rebalances, by its name. */
+  moves?: Record<string, Pick<Gluster, 'moves' | 'doubtfulFiles' | 'unsettledMoves'>>;
 }

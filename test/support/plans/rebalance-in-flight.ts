@@ -26,12 +26,6 @@ export const uneven: ClusterSpec = {
 };
 export const vol1 = uneven.volumes.vol1!;
 
-/** By default, Gluster would move no file to subvolume 2, which has less than 10% free. */
-export const nearlyFull: ClusterSpec = {
-  ...uneven,
-  servers: alikeServers(2, { b1: { freePercent: 1 }, b2: { freePercent: 9 } }),
-};
-
 /** Returns the preview of a rebalance of vol1. */
 export function preview(
   cluster: ClusterSpec = uneven,

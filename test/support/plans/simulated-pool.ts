@@ -18,6 +18,7 @@ import {
   type VolumeSpec,
 } from '../clusters/cluster-builder.ts';
 import { type Census, withCensuses } from '../reports/censuses.ts';
+import { changeMoves, obeyMove } from '../reports/moves.ts';
 
 export interface SimulatedPool {
   readonly cluster: ClusterSpec;
@@ -287,8 +288,11 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       pool.cluster.servers[step.server] = { ...disks, [disk]: { ...disks[disk], isBlank: false } };
       return;
     }
-    case 'fix-layout':
-    case 'rebalance': {
+    case 'rebalance':
+    case 'stop-moves':
+      obeyMove(pool.cluster, step);
+      return;
+    case 'fix-layout': {
       const volume = pool.cluster.volumes[step.volume];
       if (volume === undefined) throw new Error(`no volume ${step.volume}`);
       volume.rebalance = { taskId: `task-${pool.now}`, status: 'started' };
@@ -315,9 +319,10 @@ function newSpec(volume: VolumeSpec, brick: NewBrick): string {
   return specIn(place);
 }
 
-/** Completes all running tasks. */
+/** Completes all running tasks and moves. */
 export function finishRebalances(pool: SimulatedPool): void {
   for (const volume of Object.values(pool.cluster.volumes)) {
     if (volume.rebalance?.status === 'started') volume.rebalance.status = 'completed';
   }
+  changeMoves(pool.cluster, { status: 'done' });
 }

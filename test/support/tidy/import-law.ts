@@ -28,8 +28,9 @@ const privilegedFolders = [
     'half-moved',
     'crash',
     'saved',
-    'copies',
     'heals',
+    'copies',
+    'moves',
     'locks',
     'hold',
   ]

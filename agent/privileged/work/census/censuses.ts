@@ -19,7 +19,7 @@ type Step = StepOf<'take-census'>;
 type Task = Step & { readonly ownsChangelog: boolean };
 type CensusEdges = StateEdges & WithRunner & Pick<HostEdges, 'storeDirectory'>;
 
-/** A full brick must not delay its rebalance, but a comparison outlasts the reboot of another server. */
+/** A full brick must not delay its removal, but a comparison outlasts the reboot of another server. */
 const retryPausesMs = { local: [2_000, 20_000], compare: [10_000, 60_000, 300_000] };
 const Parts = Type.Array(BrickCensus);
 const validComparison = Compile(Comparison);

@@ -1,34 +1,22 @@
-// Starts and stops a rebalance of a volume, of its layout only or of its data too. A start is done when there is a new task ID. The end is
+// Starts a fix-layout, and stops any rebalance task of GlusterFS. A start is done when there is a new task ID. The end is
 // visible in the reports, because each server has its own part of the task.
 
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
 import { isTaskActive, type RebalanceStatus } from '../../../../shared/model/volume/volume.ts';
 import type { StateRebalance } from '../../gluster/parse-get-state.ts';
 import { requireRead } from '../../gluster/read-each.ts';
 import { type Applied, applyChange, refused, type StepEdges, type Verb } from '../verb.ts';
 import { changeVolume, volumeOfStep } from '../volume-of-step.ts';
 
-type RebalanceTask = StepOf<'fix-layout' | 'rebalance'>;
+type RebalanceTask = StepOf<'fix-layout'>;
 
 /** Existing directories use the new bricks afterwards; no file is moved. */
 export const fixLayout: Verb<'fix-layout'> = {
   isDone: hasStarted,
-  apply: (step, edges) => start(step, ['fix-layout', 'start'], edges),
+  apply: start,
 };
 
-/** Moves files too. One version of Gluster loses some files while doing so. */
-export const rebalance: Verb<'rebalance'> = {
-  isDone: hasStarted,
-  async apply(step, edges) {
-    const version = await edges.gluster.readVersion();
-    if (losesDataInRebalance(version))
-      return refused(`Gluster ${version} can delete files in a full rebalance; update to 11.1 first`);
-    return start(step, ['start'], edges);
-  },
-};
-
-/** Stops either task on all servers. Gluster forgets a stopped task, so the step is done when there is no task. */
+/** Stops the task on all servers. Gluster forgets a stopped task, so the step is done when there is no task. */
 export const rebalanceStop: Verb<'rebalance-stop'> = {
   async isDone(step, edges) {
     const task = await edges.gluster.readTask(step.volume, null);
@@ -47,13 +35,13 @@ async function hasStarted(step: RebalanceTask, edges: StepEdges): Promise<boolea
   return task !== null && task.id !== null && task.id !== step.taskIdBefore && !endedWithout.has(task.status);
 }
 
-async function start(step: RebalanceTask, words: readonly string[], edges: StepEdges): Promise<Applied> {
+async function start(step: RebalanceTask, edges: StepEdges): Promise<Applied> {
   const found = await volumeOfStep(step, edges);
   if (!found.ok) return refused(found.sentence);
   if (found.volume.status !== 'started')
     return refused(`${step.volume} is ${found.volume.status}, and only a started volume has a layout to fix`);
   const message = `started the ${step.kind} of ${step.volume}`;
-  return applyChange(['volume', 'rebalance', step.volume, ...words], message, edges);
+  return applyChange(['volume', 'rebalance', step.volume, 'fix-layout', 'start'], message, edges);
 }
 
 /** A task with one of these results did not reach every directory; starting another one is safe. */

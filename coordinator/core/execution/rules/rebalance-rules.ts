@@ -1,5 +1,5 @@
-// The rules of fix-layout and rebalance steps. They are done when every server with a brick of the volume shows our task as completed.
-// get-state reports "completed" for both kinds, keeps it from the old task after an add-brick, and always shows "not started" on a server
+// The rule of a fix-layout. It is done when every server with a brick of the volume shows our task as completed.
+// get-state reports "completed" for any rebalance, keeps it from the old task after an add-brick, and always shows "not started" on a server
 // without a brick. So the task's id identifies our task, and servers without bricks are ignored.
 
 import { counted } from '../../../../shared/lib/counted.ts';
@@ -10,9 +10,7 @@ import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } fro
 import { changesSeenAt } from '../../cluster/server-clock.ts';
 import { freshReportsOf, type VolumeReport } from '../../cluster/volume-reports.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
-import { closedRebalanceGates } from '../../gates/rebalance-gates.ts';
 import { closedLayoutGates } from '../../gates/volume-gates.ts';
-import { noteRestart } from '../../hazards/files-half-moved.ts';
 import { serversOf } from '../../view/view-volumes.ts';
 import { filesMoved } from '../files-moved.ts';
 import { outcomeWayMs } from '../latest-possible-end.ts';
@@ -25,7 +23,7 @@ type RebalanceTask = StepWith<'renewsLayout'>;
 const completedStates = ['completed', 'fix-layout-completed'] as const;
 const failedStates = ['failed', 'fix-layout-failed'] as const;
 
-const common = {
+export const fixLayoutRule: StepRule<'fix-layout'> = {
   outcomeDone: 'starts',
   isWholeAtAnyTime: true,
   startsInWindow: true,
@@ -40,24 +38,11 @@ const common = {
     return { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: taskIdBefore };
   },
   workDone: filesMoved,
-} as const;
-
-export const fixLayoutRule: StepRule<'fix-layout'> = {
-  ...common,
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     // Pending heals do not prevent a new layout, and under load there may always be some.
     return closedLayoutGates({ cluster, volume }, ['heals-done'])[0] ?? null;
-  },
-};
-
-export const rebalanceRule: StepRule<'rebalance'> = {
-  ...common,
-  whyNotYet(step, cluster) {
-    const volume = volumeById(cluster, step.volumeId);
-    if (volume === undefined) return `no server knows ${step.volume}`;
-    return closedRebalanceGates({ cluster, volume })[0] ?? closedLayoutGates({ cluster, volume })[0] ?? null;
   },
 };
 
@@ -111,16 +96,15 @@ function lookAtTask(
       ? { kind: 'failed', sentence: `${what} went on without ${listServers(without)}`, endedTask: ours }
       : unknown(`${what} has not begun on ${listServers(without)}`);
   }
-  const notes = [...noteFailures(reports), ...(step.kind === 'rebalance' ? noteRestart(progress) : [])];
-  return { kind: 'shown', note: notes.join('; ') || null };
+  return { kind: 'shown', note: noteFailures(reports) };
 }
 
 /** If two servers crawl the same directory, one of them counts a failure. That is worth a note, but does not fail the step. */
-function noteFailures(reports: readonly VolumeReport[]): string[] {
+function noteFailures(reports: readonly VolumeReport[]): string | null {
   const counts = reports
     .filter(({ volume }) => volume.rebalance.failures > 0)
     .map(({ server, volume }) => `${counted(volume.rebalance.failures, 'failure')} on ${server.name}`);
-  return counts.length === 0 ? [] : [`completed with ${listed(counts)}`];
+  return counts.length === 0 ? null : `completed with ${listed(counts)}`;
 }
 
 /** A stopped task loses its id. That distinguishes it from a task that failed before the plan, unless there was none. */

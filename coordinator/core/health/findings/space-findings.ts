@@ -19,7 +19,6 @@ import {
 } from '../../cluster/space/waste.ts';
 import type { State } from '../../cluster/state.ts';
 import { checkPlan } from '../../decisions/approve-plan.ts';
-import { whyLayoutIncomplete } from '../../decisions/decide-layout.ts';
 import { isHeldUp } from '../../execution/concurrent-plans.ts';
 import { whyAwaitsUpgrade } from '../../execution/release-hold.ts';
 import { whyNoInodesToBalance } from '../../gates/inode-room.ts';
@@ -169,13 +168,13 @@ function caseWithoutMoves(
 ): (typeof casesWithoutMoves)[number] {
   const { state, volume } = facts;
   if (volume.fullest !== null && canGrowInPlace(state, volume, volume.fullest)) return 'enlarged';
-  if (decision?.kind !== 'changing' && decision?.kind !== 'growing' && needsLayout(facts))
+  if (
+    decision?.kind !== 'changing' &&
+    decision?.kind !== 'growing' &&
+    lacksLayout(facts.state, facts.volume.volume)
+  )
     return 'without-layout';
   return isSharded(volume.volume) ? 'sharded' : 'unmovable';
-}
-
-function needsLayout(facts: VolumeFacts): boolean {
-  return lacksLayout(facts.state, facts.volume.volume) || whyLayoutIncomplete(facts) !== null;
 }
 
 /** Whether `plan` gives space where it lacks. `isStaying` if only a subvolume lacks it, and its files cannot be moved. */
@@ -183,7 +182,8 @@ function endsShortage(plan: Plan, facts: VolumeFacts, isStaying: () => boolean):
   const { goal, before } = plan;
   // A sharded volume is in danger as long as any subvolume is low.
   const canRest = !isSharded(facts.volume.volume);
-  if (goal.kind === 'rebalance') return !goal.isLayoutOnly || (canRest && needsLayout(facts));
+  if (goal.kind === 'rebalance')
+    return !goal.isLayoutOnly || (canRest && lacksLayout(facts.state, facts.volume.volume));
   if (goal.kind !== 'grow' || relieves(plan)) return isGrowth(goal);
   // A volume that was low as a whole comes to rest when its new files go to the new bricks.
   const wasLow = before.subvolumes < 2 || freePercentOf(before) < facts.policy.level.freePercent;

@@ -81,7 +81,7 @@ function checkEnding(
   // A check does not know the declaration. If that rules out a move, the approval refuses it.
   const hazards = assess({ state: { declaration: null, shares: [] }, cluster, volume });
   const [repair = null] = [...closedHealGate({ cluster, volume }), ...hazards.waits('move')];
-  if (mayMove && kinds.at(-1) === 'rebalance' && !kinds.includes('fix-layout')) {
+  if (mayMove && kinds[0] === 'fix-layout' && kinds.at(-1) === 'rebalance') {
     if (isCancelled) return [];
     const sentence = `files of ${volume.volume.name} cannot be moved now: ${repair}`;
     return [...brokenIf(repair !== null, 'form', sentence), ...checkMove(steps, volume)];

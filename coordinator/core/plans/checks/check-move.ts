@@ -13,15 +13,20 @@ import { broken, brokenIf, type Violation } from './violation.ts';
 
 /** Violations by `steps`, without those that set a throttle, as a move of files in `volume`. */
 export function checkMove(steps: readonly Step[], volume: ClusterVolume): Violation[] {
-  const [move, ...others] = withoutOptionOff(steps);
-  const isAlone = move?.kind === 'rebalance' && others.length === 0;
+  const moves = withoutOptionOff(steps).filter(({ kind }, at) => at > 0 || kind !== 'fix-layout');
+  const isOnDataBrick = (step: Step): boolean =>
+    step.kind === 'rebalance' &&
+    bricksOf(volume).some(
+      ({ server, brick }) => server?.name === step.server && brick.path === step.path && !brick.isArbiter,
+    );
+  const isAlone = moves.length > 0 && moves.every(isOnDataBrick);
   const unsafe = `not every server of ${volume.volume.name} is known to run a GlusterFS version that moves files without loss`;
   return [
     ...checkFindable(steps, volume.volume),
     ...brokenIf(
       !isAlone,
       'form',
-      'a rebalance may only turn off cluster.lookup-optimize, and then move files',
+      'a rebalance may only turn off cluster.lookup-optimize, fix the layout, and then move files off its bricks',
     ),
     ...brokenIf(!isMoveSafe(volume), 6, unsafe),
   ];
@@ -120,7 +125,8 @@ export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => T
       return brokenIf(!isMeant, 'form', 'a throttle is set, and no file is moved right after it');
     }
     if (!movesFiles(step)) return [];
-    const before = steps[index - 1];
+    // The steps of one rebalance share a throttle.
+    const before = steps.slice(0, index).findLast(({ kind }) => kind !== 'rebalance');
     const planned = before?.kind === 'set-throttle' ? before.throttle : null;
     const throttle = wanted(step.volume);
     if (planned === throttle) return [];
@@ -134,7 +140,7 @@ export function withoutThrottle({ steps }: Plan): Step[] {
   return steps.filter((step) => step.kind !== 'set-throttle' && !isOfCensus(step));
 }
 
-/** Violations unless each record of files is followed by one move of its volume, and that by the verification. A move may have neither. */
+/** Violations unless each record of files is followed by one removal of its volume, and that by the verification. A removal may have neither. */
 export function checkCensus(plan: Plan): Violation[] {
   const steps = plan.steps.filter((step) => !isSetting(step));
   const isWhole = steps.every((step, index) => {

@@ -48,7 +48,7 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     operations: ['add', 'replace'],
   },
   'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
-  rebalance: { destroys: null, risks: [unverifiedRisks, differingRisks], operations: ['move'] },
+  rebalance: { destroys: null, risks: [differingRisks], operations: ['move'] },
   'remove-brick-start': {
     destroys: null,
     risks: [unverifiedRisks, mixedTypeRisks, differingRisks],

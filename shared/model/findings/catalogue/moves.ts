@@ -30,6 +30,19 @@ export const aboutMoves = {
       },
     },
   },
+  'files-doubtful': {
+    severity: 'warning',
+    cause:
+      'GlusterFS can drop a write or a chmod that comes in the last milliseconds of a move. Most such files are intact.',
+    remedy:
+      'Check the content, owner and mode of each file, or restore it from a backup. The finding ends after a week.',
+  },
+  'move-interrupted': {
+    severity: 'warning',
+    cause: 'A crash has interrupted the move of one file. Clients can miss that file or see it twice.',
+    remedy:
+      'Start or replace the bricks that are down. Mortar then finishes or undoes the move. Until then, do not change the file.',
+  },
   'rebalance-stuck': {
     severity: 'warning',
     // glusterd shows a task as running some seconds before it starts the process.

@@ -17,6 +17,7 @@ import { noDisks } from '../disks/no-disks.ts';
 import { noAcls } from '../work/acls/no-acls.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
+import { noMoves } from '../work/moves/no-moves.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
 import { noWaste } from '../work/waste/no-waste.ts';
 import { lastingTicket, self } from './make-order.ts';
@@ -49,6 +50,7 @@ const obeyer = createObeyer({
     runTask: runTaskWithoutHolds,
     stateDirectory: '/nonexistent',
     censuses: noCensuses,
+    moves: noMoves,
     scrubs: noScrubs,
     waste: noWaste,
     acls: noAcls,

@@ -27,6 +27,7 @@ import {
 import { noAcls } from '../work/acls/no-acls.ts';
 import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
+import { noMoves } from '../work/moves/no-moves.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
 import { noWaste } from '../work/waste/no-waste.ts';
 import { addBrickStep, lastingTicket, makeOrder, self } from './make-order.ts';
@@ -103,6 +104,7 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           runTask: runTaskWithoutHolds,
           stateDirectory: '/nonexistent',
           censuses: noCensuses,
+          moves: noMoves,
           scrubs: noScrubs,
           waste: noWaste,
           acls: noAcls,

@@ -1,12 +1,14 @@
 // The verbs that speak to Gluster, through the one way in which steps are carried out: each applied twice, after each
 // answer that Gluster may give, and refused without a call where Gluster itself would not refuse.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { isStepDone, runStep } from '../../../../agent/privileged/orders/run-step.ts';
 import type { VerbEdges } from '../../../../agent/privileged/orders/table.ts';
 import { AssertionError } from '../../../../shared/lib/assert.ts';
-import type { VolumeId, VolumeName } from '../../../../shared/model/names.ts';
+import type { AbsolutePath, VolumeId, VolumeName } from '../../../../shared/model/names.ts';
+import { movesHere } from '../../../support/agent/moves-here.ts';
 import { type GlusterStandIn, glusterFixture, withBricks } from '../gluster-stand-in.ts';
 import { openVerbs } from '../work/verbs-on-stand-in.ts';
 import { addBrickStep, self } from './make-order.ts';
@@ -219,16 +221,6 @@ describe('fix-layout', () => {
     expect(gluster.changes()).toEqual(['--mode=script --xml volume rebalance dist fix-layout start']);
   });
 
-  test.each([
-    ['glusterfs 10.3', { kind: 'done', message: 'started the rebalance of dist' }, 1],
-    ['glusterfs 11.0', { kind: 'refused', message: expect.stringContaining('can delete files') }, 0],
-    ['glusterfs 11.1', { kind: 'done', message: 'started the rebalance of dist' }, 1],
-  ])('of the data too, on %s', async (version, result, changes) => {
-    gluster.set({ version: `${version}\n`, info: distInfo, state: before, answer: started, after: running });
-    expect(await runStep({ ...step, kind: 'rebalance' }, edges)).toEqual(result);
-    expect(gluster.changes()).toHaveLength(changes);
-  });
-
   const states: [string, string, string | null, boolean][] = [
     ['was never started', 'get-state-fix-layout-before.txt', null, false],
     ['runs', 'get-state-fix-layout-early.txt', null, true],
@@ -274,5 +266,91 @@ describe('fix-layout', () => {
       kind: 'failed',
       message: expect.stringMatching(/not a distribute volume/),
     });
+  });
+});
+
+describe('rebalance and stop-moves', () => {
+  const step = {
+    ...{
+      kind: 'rebalance' as const,
+      server: self,
+      volume: 'dist' as VolumeName,
+      volumeId: dist.id as VolumeId,
+    },
+    ...{ path: '/b/b/dist' as AbsolutePath, move: 'plan.2' },
+  } as const;
+  const stop = { ...step, kind: 'stop-moves' } as const;
+  const started = { kind: 'done', message: 'started to move files off /b/b/dist' };
+  const already = { kind: 'done', message: 'already done' };
+
+  /** Each batch moves one file. Like the real task, the first one works until its permit is withdrawn. */
+  async function withMoves(version = '10.3', info = distInfo) {
+    gluster.set({ version: `glusterfs ${version}\n`, info });
+    let batches = 0;
+    const { moves } = await movesHere({
+      async 'move-files'({ permit }) {
+        batches += 1;
+        while (batches === 1 && existsSync(permit)) await setTimeout(5);
+        return {
+          handled: 0,
+          files: 1,
+          bytes: 7,
+          stays: {},
+          need: batches === 1 ? 'space' : null,
+          shortfall: '',
+        };
+      },
+    });
+    return { own: { ...edges, moves }, move: () => moves.of(step.path), batches: () => batches };
+  }
+
+  test.each(['10.3', '11.1'])('start once, stop, and continue with their counts, on %s', async (version) => {
+    const { own, move, batches } = await withMoves(version);
+    expect([await runStep(step, own), await runStep(step, own)]).toEqual([started, already]);
+    await expect.poll(batches).toBe(1);
+    expect(await runStep({ ...stop, move: 'other.2' }, own)).toEqual(already);
+    expect(move()?.status).toBe('running');
+
+    expect(await runStep(stop, own)).toEqual({ kind: 'done', message: 'stopped moving files off /b/b/dist' });
+    expect(move()).toMatchObject({ status: 'stopped', files: 1, bytes: 7 });
+    expect(await runStep(stop, own)).toEqual(already);
+
+    expect(await runStep(step, own)).toEqual(started);
+    await expect.poll(move).toMatchObject({ status: 'done', files: 2, bytes: 14 });
+    expect([await isStepDone(step, own), await isStepDone({ ...step, move: 'next.2' }, own)]).toEqual([
+      true,
+      false,
+    ]);
+    expect(gluster.changes()).toEqual([]);
+  });
+
+  const { path, move: id, ...old } = step;
+  const withoutCtime = distInfo.replace(
+    'nfs.disable</name>\n            <value>on',
+    'features.ctime</name><value>off',
+  );
+  test.each([
+    ['on GlusterFS 11.0', step, '11.0', distInfo, 'can delete files'],
+    ['without features.ctime', step, '10.3', withoutCtime, 'features.ctime of dist is off'],
+    [
+      'for a stopped volume',
+      step,
+      '10.3',
+      distInfo.replace('<status>1<', '<status>2<').replace('>Started<', '>Stopped<'),
+      'only a started volume',
+    ],
+    [
+      'for another directory',
+      { ...step, path: '/etc' as AbsolutePath },
+      '10.3',
+      distInfo,
+      '/etc is not a brick of dist',
+    ],
+    ['without an ID', { ...old, path }, '10.3', distInfo, 'is not a brick of dist'],
+    ['without a brick', { ...old, move: id }, '10.3', distInfo, 'is not a brick of dist'],
+  ])('a rebalance is refused %s', async (_, refused, version, info, words) => {
+    const { own, move } = await withMoves(version, info);
+    expect(await runStep(refused, own)).toEqual({ kind: 'refused', message: expect.stringContaining(words) });
+    expect([move(), gluster.changes()]).toEqual([undefined, []]);
   });
 });

@@ -15,6 +15,7 @@ import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.t
 import { noAcls } from './acls/no-acls.ts';
 import { noCensuses } from './census/no-censuses.ts';
 import { noCrashes } from './crash/no-crashes.ts';
+import { noMoves } from './moves/no-moves.ts';
 import { noScrubs } from './scrub/no-scrubs.ts';
 import { noWaste } from './waste/no-waste.ts';
 
@@ -48,6 +49,7 @@ export async function openVerbs(
       runTask: runTaskWithoutHolds,
       stateDirectory: '/nonexistent',
       censuses: noCensuses,
+      moves: noMoves,
       scrubs: noScrubs,
       waste: noWaste,
       acls: noAcls,

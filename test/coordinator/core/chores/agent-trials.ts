@@ -1,11 +1,14 @@
 // For each thing that agents do by themselves: it repairs what is broken, and leaves alone what works.
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { renderBlock } from '../../../../agent/privileged/configuration/hosts-block.ts';
 import { createHostsFile } from '../../../../agent/privileged/configuration/hosts-file.ts';
+import { stampFileOf } from '../../../../agent/privileged/work/crash/stamp.ts';
 import { isDamaged, type Seen } from '../../../../agent/privileged/work/hold/program/judge-damage.ts';
+import { stampModes } from '../../../../agent/privileged/work/moves/stamp-modes.ts';
+import type { Brick } from '../../../../shared/model/report/brick.ts';
 import { systemFilesystem } from '../../../../shared/runtime/filesystem.ts';
 import { two } from '../../../agent/privileged/configuration/make-bundle.ts';
 import {
@@ -19,6 +22,7 @@ import {
   missed,
 } from '../../../agent/privileged/configuration/nfs/layout-service.ts';
 import { boot, mount, start } from '../../../agent/privileged/disks/late-boot.ts';
+import { movesHere } from '../../../support/agent/moves-here.ts';
 
 async function mounted() {
   const machine = createMachine();
@@ -83,6 +87,32 @@ export const agentTrials = {
     expect(await changesAfter(3_600_000, {})).toEqual([]);
     expect(await changesAfter(0, { mountedAt: 5 })).toEqual([]);
     expect(await changesAfter(0, { other: { isUp: false, hasDirectory: true } })).toEqual([mount]);
+  },
+
+  async 'settle-move'() {
+    const settled: string[] = [];
+    const { moves, clock, directory } = await movesHere({
+      async 'settle-moves'({ brick }) {
+        await chmod(stampFileOf(brick), stampModes.usual);
+        settled.push(basename(brick));
+      },
+    });
+    async function brickAt(name: string, mode: number, isUp = true): Promise<Brick> {
+      const path = join(directory, name);
+      await mkdir(dirname(stampFileOf(path)), { recursive: true });
+      await writeFile(stampFileOf(path), '', { mode });
+      return { volume: 'vol1', path, isUp } as Brick;
+    }
+    moves.settleOpen([
+      await brickAt('whole', stampModes.usual),
+      await brickAt('down', stampModes.withMove, false),
+      await brickAt('moving', stampModes.withMove),
+      await brickAt('interrupted', stampModes.withMove),
+    ]);
+    await expect.poll(clock.pending).toBe(2);
+    await chmod(stampFileOf(join(directory, 'moving')), stampModes.usual);
+    await clock.advance(3_000);
+    await expect.poll(() => settled).toEqual(['interrupted']);
   },
 
   async 'restore-directories'() {

@@ -4,6 +4,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { RiskCode } from '../../../../shared/model/plan/risk.ts';
 import type { StepKind } from '../../../../shared/model/plan/step.ts';
+import type { BrickMove } from '../../../../shared/model/report/moves.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import { changelogOption, ownChangelogValue } from '../../../../shared/model/volume/changelog.ts';
 import {
@@ -78,6 +79,14 @@ const leftCensus = inGluster(({ volumes: [volume] }) => ({
     ...{ done: [], running: null, problem: null, comparison: null },
   })),
 }));
+
+const leftMove = (status: BrickMove['status']): Change =>
+  inGluster(({ volumes: [volume] }) => ({
+    moves: volume!.bricks.slice(0, 1).map(({ path }) => ({
+      ...{ id: 'old.2', volume: volume!.name, volumeId: volume!.id, path },
+      ...{ status, files: 0, bytes: 0, failures: 0, message: '' },
+    })),
+  }));
 
 function afterDeadDisk(...changes: Change[]): Scene {
   const rebalance = { taskId: 'a', status: 'completed', failures: 0, skipped: 0, isReset: true } as const;
@@ -213,6 +222,11 @@ export const coordinatorTrials = {
     },
   },
   'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
+  'stop-moves': {
+    step: 'stop-moves',
+    due: scene(uneven(60, 60), leftMove('running')),
+    harmful: { 'moves that have ended': scene(uneven(60, 60), leftMove('done')) },
+  },
   expand: {
     step: 'add-brick',
     due: scene(cluster(15)),

@@ -49,5 +49,5 @@ test('the guide has the current table', async () => {
 });
 
 test('the table stays short', () => {
-  expect(table.split(/\s+/).length).toBeLessThan(650);
+  expect(table.split(/\s+/).length).toBeLessThan(700);
 });

@@ -5,7 +5,6 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { present } from '../../../../shared/lib/assert.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
-import type { Step } from '../../../../shared/model/plan/step.ts';
 import type { Policy } from '../../../../shared/model/policy/policy.ts';
 import {
   alikeServers,
@@ -24,6 +23,7 @@ import {
   finishRebalances,
   type SimulatedPool,
 } from '../../../support/plans/simulated-pool.ts';
+import { changeMoves } from '../../../support/reports/moves.ts';
 
 const dayMs = 86_400_000;
 const balance = autoBalance;
@@ -88,23 +88,22 @@ test('the plan names the alternatives that were considered', () => {
   expect(growth?.reasons).toContainEqual(
     'a rebalance alone is not planned: the volume as a whole has 17.5% free, below 20%',
   );
-  expect(growth?.steps.at(-3)?.kind).toBe('rebalance');
+  expect(growth?.steps.at(-2)?.kind).toBe('rebalance');
 });
 
 describe('over time', () => {
   const policies = { vol1: auto };
-  /** Carries out what is decided; each server says that its rebalance moved `bytes`. */
-  function runPlans(pool: SimulatedPool, bytes?: number): void {
+  /** Carries out what is decided; each move says that it moved `bytes`. */
+  function runPlans(pool: SimulatedPool, bytes: number): void {
     for (let turn = 0; turn < 8; turn += 1) {
       activate(pool, { policies });
-      const task = pool.cluster.volumes.vol1!.rebalance;
-      if (task !== undefined && bytes !== undefined) task.bytes = bytes;
+      changeMoves(pool.cluster, { bytes });
       finishRebalances(pool);
       pool.now += 1000;
     }
   }
   /** Runs the first plan to its end; its files have moved as expected then if it `helps`. */
-  function rebalanced(helps: boolean, bytes?: number): SimulatedPool {
+  function rebalanced(helps: boolean, bytes = 39 * 1024 ** 3): SimulatedPool {
     const pool = createPool(uneven(12, 90));
     runPlans(pool, bytes);
     expect(recordOf(pool)).toMatchObject({ status: 'done', approvedBy: 'policy' });
@@ -128,25 +127,26 @@ describe('over time', () => {
   });
 
   test('no other one is planned if the last one could move next to nothing, until there are new bricks', () => {
-    const pool = rebalanced(false, 1024 ** 3);
+    const pool = rebalanced(false, 2 * 1024 ** 3);
     expect(plansAfter(pool, 30)).toHaveLength(1);
     expect(activate(pool, { policies }).decisions[0]?.reasons).toEqual([
-      'no rebalance: the last rebalance moved only 2 GiB of 39 GiB: the other files are where the layout has them',
+      'no rebalance: the last rebalance moved only 2 GiB of 39 GiB: the other files are in use, or where the layout has them',
     ]);
     pool.cluster.volumes.vol1!.bricks.push('gluster1:b3/vol1-3', 'gluster2:b3/vol1-3');
     expect(plansAfter(pool, 31)).toHaveLength(2);
   });
 
   test.each([
-    ['once if it is not known what moved', undefined, false],
+    ['no more if next to nothing moves', 1024 ** 3, false],
     ['as long as files move', 40 * 1024 ** 3, true],
   ])('an emergency cuts the interval short %s', (_, bytes, isRepeated) => {
-    const pool = rebalanced(false, bytes);
+    const pool = rebalanced(false);
     pool.cluster.servers = uneven(3, 90).servers;
     activate(pool, { policies });
     pool.now += 11_000;
     runPlans(pool, bytes);
-    expect(plansAfter(pool, 1).length > 2).toBe(isRepeated);
+    const rebalances = plansAfter(pool, 1).filter(({ plan }) => plan.goal.kind === 'rebalance');
+    expect(Math.min(rebalances.length, 3)).toBe(isRepeated ? 3 : 2);
   });
 
   test('the next plan waits until the bricks have freed the space of the moved files', () => {
@@ -163,7 +163,7 @@ describe('over time', () => {
     pool.cluster.servers = uneven(6, 30).servers;
     const [, growth] = plansAfter(pool, 1);
     expect(growth?.plan).toMatchObject({ goal: { kind: 'grow' } });
-    expect(growth?.plan.steps.at(-3)?.kind).toBe('rebalance');
+    expect(growth?.plan.steps.at(-2)?.kind).toBe('rebalance');
   });
 
   test.each([
@@ -185,34 +185,6 @@ describe('over time', () => {
     expect(activate(pool, spec).decisions[0]?.sentence).toContain(words);
     pool.now += 2 * dayMs;
     expect(activate(pool, spec).decisions[0]?.kind).toBe('proposed');
-  });
-});
-
-test('a rebalance that moved nothing is repeated once with a lower cluster.min-free-disk', () => {
-  const full = uneven(3, 9, noSpare);
-  const { plan: lowering } = decide(full, plan);
-  const after = (steps: Step[]) => {
-    const past = proposePlan({ ...present(lowering, 'a plan'), steps });
-    const moved = past.steps.map((step) => ({ ...step, attempts: 1, movedBytes: 0 }));
-    const endedAt = morning - 30 * dayMs;
-    const record: PlanRecord = { ...past, status: 'done', startedAt: endedAt, endedAt, steps: moved };
-    return decide(full, plan, { rest: { plans: new Map([[record.plan.id, record]]) } }).plan?.steps[1];
-  };
-  const steps = present(lowering, 'a plan').steps;
-  expect(after(steps.slice(2, -2))).toMatchObject({ option: 'cluster.min-free-disk', value: '1%' });
-  expect(after(steps)).toBeUndefined();
-});
-
-test('a proposal that would overwrite a new cluster.min-free-disk is replaced, with the reason', () => {
-  const pool = createPool(uneven(3, 9, noSpare));
-  const spec = { policies: { vol1: plan } };
-  activate(pool, spec);
-  pool.cluster.volumes.vol1!.options = { 'cluster.min-free-disk': '5%' };
-  pool.now += 1000;
-  activate(pool, spec);
-  expect(recordOf(pool)).toMatchObject({
-    status: 'cancelled',
-    message: expect.stringMatching(/^replaced by .*: cluster.min-free-disk of vol1 is now 5%/),
   });
 });
 
@@ -271,7 +243,7 @@ test('a full subvolume gets new bricks if the last rebalance could not relieve i
   };
   const { plan: growth } = decide(uneven(0, 80), auto, { rest });
   expect(growth?.goal.kind).toBe('grow');
-  expect(growth?.steps.at(-3)?.kind).toBe('rebalance');
+  expect(growth?.steps.at(-2)?.kind).toBe('rebalance');
 });
 
 describe('a subvolume without free inodes', () => {
@@ -290,6 +262,6 @@ describe('a subvolume without free inodes', () => {
 
   test('is relieved at the end of an expansion otherwise', () => {
     const { plan: growth } = decide(withInodes(1, 8), auto);
-    expect([growth?.goal.kind, growth?.steps.at(-3)?.kind]).toEqual(['grow', 'rebalance']);
+    expect([growth?.goal.kind, growth?.steps.at(-2)?.kind]).toEqual(['grow', 'rebalance']);
   });
 });

@@ -13,7 +13,12 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { noSpare, uneven } from '../../../support/plans/decided-growth.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
-import { activate, createPool, type SimulatedPool } from '../../../support/plans/simulated-pool.ts';
+import {
+  activate,
+  createPool,
+  finishRebalances,
+  type SimulatedPool,
+} from '../../../support/plans/simulated-pool.ts';
 
 import { difference, scrubbed, scrubResult } from '../../../support/reports/scrub-results.ts';
 
@@ -90,6 +95,8 @@ describe('after an operator has cancelled the move of files', () => {
   /** Returns a pool whose first plan, with that goal, was cancelled while it moved files. */
   function cancelled(cluster: ClusterSpec, goal: string): SimulatedPool {
     const pool = createPool(cluster);
+    run(pool, auto);
+    finishRebalances(pool);
     run(pool, auto);
     const { plan, steps } = recordOf(pool);
     expect([plan.goal.kind, steps[plan.steps.findIndex(({ kind }) => kind === 'rebalance')]?.status]).toEqual(

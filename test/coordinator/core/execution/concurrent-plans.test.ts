@@ -1,4 +1,4 @@
-// While GlusterFS moves the files of one volume, other volumes get space and new bricks. Two changes never run at the same time.
+// While the files of one volume move, other volumes get space and new bricks. Two changes never run at the same time.
 import { expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
@@ -20,6 +20,7 @@ import {
   type SimulatedPool,
   stateOf,
 } from '../../../support/plans/simulated-pool.ts';
+import { movesIn } from '../../../support/reports/moves.ts';
 
 const balance = autoBalance;
 const auto: Policy = { ...autoPolicy, balance };
@@ -43,9 +44,11 @@ function twoVolumes(secondFree: number): ClusterSpec {
 /** A pool that has moved files of vol1 for a minute. */
 function whileMoving(): SimulatedPool {
   const pool = createPool(twoVolumes(80));
+  pass(pool, 10);
+  finishRebalances(pool);
   pass(pool, 60);
   expect(planOf(pool, 'vol1')).toMatchObject({ status: 'running', plan: { goal: { kind: 'rebalance' } } });
-  expect(pool.cluster.volumes.vol1?.rebalance?.status).toBe('started');
+  expect(movesIn(pool.cluster)).toMatchObject([{ status: 'running' }]);
   return pool;
 }
 
@@ -73,8 +76,10 @@ test('a volume that fills is expanded while the files of another one move, and b
   expect(pool.cluster.volumes.vol2?.bricks).toHaveLength(4);
   expect(planOf(pool, 'vol1')?.status).toBe('running');
 
-  finishRebalances(pool);
-  pass(pool, 60);
+  for (let task = 0; task < 2; task += 1) {
+    finishRebalances(pool);
+    pass(pool, 30);
+  }
   expect([planOf(pool, 'vol1')?.status, planOf(pool, 'vol2')?.status]).toEqual(['done', 'done']);
 });
 
@@ -172,7 +177,7 @@ function cancelFirst(pool: SimulatedPool): void {
 
 test('a plan that cannot be stopped yet lets another volume grow, and ends afterwards', () => {
   const pool = whileMoving();
-  pool.interfere = ({ step }) => (step.kind === 'rebalance-stop' ? 'busy' : undefined);
+  pool.interfere = ({ step }) => (step.kind === 'stop-moves' ? 'busy' : undefined);
   cancelFirst(pool);
   fill(pool, 'b3');
   pass(pool, 20);
@@ -188,7 +193,7 @@ test('a plan that cannot be stopped yet lets another volume grow, and ends after
 
 test('a stop whose order may still run holds back other volumes', () => {
   const pool = whileMoving();
-  pool.interfere = ({ step }) => (step.kind === 'rebalance-stop' ? 'lost' : undefined);
+  pool.interfere = ({ step }) => (step.kind === 'stop-moves' ? 'lost' : undefined);
   cancelFirst(pool);
   fill(pool, 'b3');
   pass(pool, 140);

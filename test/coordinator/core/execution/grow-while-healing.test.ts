@@ -9,6 +9,7 @@ import {
   autoBalance,
   autoPolicy,
   type ClusterSpec,
+  GiB,
   onServer,
   type StateSpec,
   type VolumeSpec,
@@ -18,9 +19,9 @@ import {
   createPool,
   finishRebalances,
   runToEnd,
-  type SimulatedPool,
   stateOf,
 } from '../../../support/plans/simulated-pool.ts';
+import { changeMoves } from '../../../support/reports/moves.ts';
 import { bricks, gluster, healing, interruptedOn } from '../../../support/reports/section-changes.ts';
 
 const balance = autoBalance;
@@ -72,86 +73,34 @@ test.each(['layout', 'data'] as const)(
   },
 );
 
-function failRebalance(pool: SimulatedPool): void {
-  for (let turn = 0; turn < 400 && pool.orders.at(-1)?.step.kind !== 'rebalance'; turn += 1) {
+test('a growth whose moves fail has fixed its layout, and they are not repeated at once', () => {
+  const pool = createPool(full);
+  for (let minute = 0; minute < 40; minute += 1) {
     activate(pool, { policies });
-    pool.now += 1000;
+    changeMoves(pool.cluster, { status: 'failed', message: 'a brick does not respond' });
+    finishRebalances(pool);
+    pool.now += 60_000;
   }
-  Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
-}
+  expect([...pool.memory.plans.values()]).toMatchObject([
+    { status: 'failed', message: expect.stringContaining('a brick does not respond') },
+  ]);
+  expect(pool.orders.slice(-2).map(({ step }) => step.kind)).toEqual(['fix-layout', 'rebalance']);
+});
 
-test.each([
-  ['auto', 'auto', '0000', ['done']],
-  ['auto', 'off', '0000', ['done']],
-  ['plan', 'auto', '0000', ['proposed']],
-  ['auto', 'auto', '0644', []],
-] as const)(
-  'a growth whose rebalance has left such files gets a fix-layout, with mode=%s, balance.mode=%s and the forced mode %s: %j',
-  (mode, balanceMode, forced, ends) => {
-    const pool = createPool(full);
-    failRebalance(pool);
-    const volume = pool.cluster.volumes.vol1!;
-    volume.options = { ...volume.options, 'storage.force-create-mode': forced };
-    const vol1 = { ...auto, mode, balance: { ...balance, mode: balanceMode } };
-    for (let minute = 0; minute < 40; minute += 1) {
-      activate(pool, {
-        policies: { vol1 },
-        change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }),
-      });
-      if (pool.orders.at(-1)?.step.kind === 'fix-layout') finishRebalances(pool);
-      pool.now += 60_000;
-    }
-    expect([...pool.memory.plans.values()]).toMatchObject([
-      {
-        status: 'failed',
-        message: expect.stringContaining(forced === '0000' ? 'half-moved file' : 'force-create-mode'),
-      },
-      ...ends.map((status) => ({ status, plan: { steps: [{ kind: 'fix-layout' }] } })),
-    ]);
-    const { decisions } = activate(pool, { policies: { vol1 }, change: halfMoved });
-    expect(decisions[0]?.sentence).not.toContain('mortar volume rebalance');
-  },
-);
-
-test.each([
-  ['have room', 95, ['fix-layout']],
-  ['are full too', 2, expect.arrayContaining(['add-brick'])],
-])(
-  'after a growth whose rebalance keeps failing, the next plan fits if the new bricks %s',
-  (_, freePercent, kinds) => {
-    const pool = createPool(full);
-    failRebalance(pool);
-    pool.cluster.servers = alikeServers(3, { b1: { freePercent: 2 }, b2: { freePercent }, b3: {} });
-    for (let minute = 0; minute < 600 && pool.memory.plans.size < 2; minute += 1) {
-      Object.assign(pool.cluster.volumes.vol1?.rebalance ?? {}, { status: 'failed' });
-      pool.now += 60_000;
-      activate(pool, { policies });
-    }
-    expect([...pool.memory.plans.values()][1]?.plan.steps.map(({ kind }) => kind)).toEqual(kinds);
-  },
-);
-
-test('a rebalance that waits for a repair ends when its volume must grow', () => {
-  const pool = createPool({ ...full, servers: alikeServers(3, { b1: { freePercent: 8 }, b2: {}, b3: {} }) });
-  pool.cluster.volumes.vol1?.bricks.push(...[1, 2, 3].map((n) => `gluster${n}:b2/vol1-2`));
-  failRebalance(pool);
-  const afterTwoMinutes = (vol1 = auto, isFrozen = false) => {
-    for (let turn = 0; turn < 24; turn += 1) {
-      activate(pool, {
-        policies: { vol1 },
-        rest: { intent: { ...stateOf(pool).intent, isFrozen } },
-        change: interruptedOn('gluster2', { halfMoved: walk.halfMoved }),
-      });
-      pool.now += 5_000;
-    }
-    return [...pool.memory.plans.values()].map(({ plan, status }) => `${plan.goal.kind} ${status}`);
-  };
-  expect(afterTwoMinutes()).toEqual(['rebalance running']);
-  pool.cluster.servers = alikeServers(3, { b1: { freePercent: 2 }, b2: { freePercent: 2 }, b3: {} });
-  expect(afterTwoMinutes({ ...auto, mode: 'off' })).toEqual(['rebalance running']);
-  expect(afterTwoMinutes(auto, true)).toEqual(['rebalance running']);
-  expect(afterTwoMinutes()).toEqual(['rebalance failed', 'grow running']);
-  expect(pool.cluster.volumes.vol1?.bricks).toHaveLength(9);
+test('after a growth whose moves have failed, the volume grows again if the new bricks are full too', () => {
+  const pool = createPool(full);
+  const low = { freePercent: 2 };
+  for (let minute = 0; minute < 600 && pool.memory.plans.size < 2; minute += 1) {
+    activate(pool, { policies });
+    if (pool.orders.at(-1)?.step.kind === 'rebalance')
+      pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
+    changeMoves(pool.cluster, { status: 'failed' });
+    finishRebalances(pool);
+    pool.now += 60_000;
+  }
+  const [first, second] = pool.memory.plans.values();
+  expect(first?.status).toBe('failed');
+  expect(second?.plan.steps.map(({ kind }) => kind)).toContain('add-brick');
 });
 
 test('a proposal that moves files is replaced when heals are pending', () => {
@@ -164,7 +113,7 @@ test('a proposal that moves files is replaced when heals are pending', () => {
     return present(open, 'a proposal').plan;
   };
   const { id, hash, steps } = propose(proposing);
-  expect(steps.at(-3)?.kind).toBe('rebalance');
+  expect(steps.at(-2)?.kind).toBe('rebalance');
   const whileHealing = { ...proposing, change: healing('vol1', 'gluster3') };
   expect(approvePlan(stateOf(pool, whileHealing), { id, hash, who: 'ann' }, pool.now)).toMatchObject({
     ok: false,
@@ -256,7 +205,7 @@ test.each([
   (status, kinds) => {
     const pool = createPool(full);
     const first = runToEnd(pool, { policies });
-    expect(first.plan.steps.at(-3)?.kind).toBe('rebalance');
+    expect(first.plan.steps.at(-2)?.kind).toBe('rebalance');
     pool.memory = { ...pool.memory, plans: new Map([[first.plan.id, { ...first, status }]]) };
     const low = { freePercent: 8 };
     pool.cluster.servers = alikeServers(3, { b1: low, b2: low, b3: {} });
@@ -264,6 +213,7 @@ test.each([
       for (let minute = 0; minute < 60; minute += 1) {
         pool.now += 60_000;
         activate(pool, { policies, ...spec });
+        changeMoves(pool.cluster, { bytes: 58 * GiB });
         finishRebalances(pool);
       }
       return [...pool.memory.plans.values()]

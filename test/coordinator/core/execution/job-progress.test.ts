@@ -5,6 +5,7 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord, StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../../shared/model/plan/step.ts';
+import type { BrickMove } from '../../../../shared/model/report/moves.ts';
 import {
   alikeServers,
   buildState,
@@ -90,25 +91,45 @@ test('a removal advances while the counters of glusterd stand still', () => {
   expect(job).toMatchObject({ files: null, bytes: 5 * GiB, share: 0.25, timeLeftMs: 300_000 });
 });
 
-test.each([
-  [[50 * GiB, 10 * GiB], { files: null, bytes: 20 * GiB }],
-  [[35 * GiB, null], { files: 6, bytes: 10 * GiB }],
-])('a rebalance from %j has moved what is freed or counted, whichever is more', (heldBefore, moved) => {
-  const cluster = viewCluster(buildState(moving), morning);
-  expect(progressOf(under({ kind: 'rebalance' }, { heldBefore }), cluster)).toMatchObject(moved);
+/** gluster1 has moved 6 files with 10 GiB for the step at `index`. */
+function withMove(index: number) {
+  const { server, ...volume } = of;
+  const move = { ...volume, id: `${record.plan.id}.${index}`, path: '/bricks/b1/vol1-1', status: 'running' };
+  const moves = [{ ...move, files: 6, bytes: 10 * GiB, failures: 0, message: '' } as BrickMove];
+  return viewCluster(buildState({ ...moving, moves: { [server]: { moves } } }), morning);
+}
+
+test('a rebalance has moved what its agent reports', () => {
+  expect(progressOf(under({ kind: 'rebalance' }), withMove(0))).toMatchObject({ files: 6, bytes: 10 * GiB });
+});
+
+test('the counters of another move or of a task are no progress', () => {
+  expect(progressOf(under({ kind: 'rebalance' }), withMove(1))).toMatchObject({ files: 0, bytes: 0 });
 });
 
 test('the counters of the previous task are no progress', () => {
   const job = progressOf(
-    under({ kind: 'rebalance' }, { taskIdBefore: 't' }),
+    under({ kind: 'fix-layout' }, { taskIdBefore: 't' }),
     viewCluster(buildState(moving), morning),
   );
   expect(job).toMatchObject({ files: 0, bytes: 0 });
 });
 
+test('the share of a later step of a rebalance is that of what the earlier ones have left', () => {
+  const { plan, steps, ...rest } = under({ kind: 'rebalance' });
+  const [step, progress] = [plan.steps[0]!, steps[0]!];
+  const balance = { subvolumes: [], movingBytes: 50 * GiB, expectedMs: null };
+  const second: PlanRecord = {
+    ...rest,
+    plan: { ...plan, balance, steps: [step, { ...step }] },
+    steps: [{ ...progress, status: 'done', movedBytes: 30 * GiB }, progress],
+  };
+  expect(progressOf(second, withMove(1))).toMatchObject({ stepIndex: 1, share: 0.5, timeLeftMs: 100_000 });
+});
+
 test('the share of a rebalance is estimated from what it is expected to move', () => {
   const rebalance = under({ kind: 'rebalance' });
-  const cluster = viewCluster(buildState(moving), morning);
+  const cluster = withMove(0);
   const space = (sizeGiB: number, freeGiB: number) => ({
     ...{ subvolumes: 1, bricks: 1, sizeBytes: sizeGiB * GiB, freeBytes: freeGiB * GiB },
   });

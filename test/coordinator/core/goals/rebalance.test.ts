@@ -18,11 +18,12 @@ import {
   seenValue,
 } from '../../../support/clusters/cluster-builder.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
-import { approved, nearlyFull, preview, uneven, vol1 } from '../../../support/plans/rebalance-in-flight.ts';
+import { approved, preview, uneven, vol1 } from '../../../support/plans/rebalance-in-flight.ts';
 import { run } from '../../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../../support/plans/replacement-cases.ts';
-import { riskSentences } from '../../../support/plans/risk-sentences.ts';
 import { finishRebalances } from '../../../support/plans/simulated-pool.ts';
+import { changeMoves } from '../../../support/reports/moves.ts';
+import { bricks } from '../../../support/reports/section-changes.ts';
 
 const words = ({ steps }: Plan) =>
   steps.map((step) =>
@@ -37,12 +38,7 @@ describe('a preview', () => {
   test('shows the fill of each subvolume before and after, and turns off lookup-optimize first', () => {
     const { decision, plan } = preview();
     expect(decision.kind).toBe('proposed');
-    expect(words(plan!)).toEqual([
-      'record-files',
-      'cluster.lookup-optimize=off',
-      'rebalance',
-      'verify-files',
-    ]);
+    expect(words(plan!)).toEqual(['cluster.lookup-optimize=off', 'fix-layout', 'rebalance']);
     expect(plan?.balance).toEqual({
       subvolumes: [
         { index: 0, sizeBytes: 100 * GiB, freeBytesBefore: 10 * GiB, freeBytesAfter: 50 * GiB },
@@ -55,22 +51,74 @@ describe('a preview', () => {
 
   test('leaves the option alone where it is off, and sets the throttle that was asked for', () => {
     const off = { ...uneven, volumes: { vol1: { ...vol1, options: { 'cluster.lookup-optimize': 'off' } } } };
-    expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual([
-      'record-files',
-      'lazy',
-      'rebalance',
-      'verify-files',
-    ]);
+    expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual(['fix-layout', 'lazy', 'rebalance']);
   });
 
   test.each([
-    [false, 1],
-    [true, 0],
-  ])('warns of appends and crashes only if files move (layout only: %s)', (isLayoutOnly, count) => {
-    const risks = riskSentences(preview(uneven, { isLayoutOnly }).plan);
-    for (const words of ['can store that write twice', 'can lose the last files'])
-      expect(risks.filter((risk) => risk.includes(words))).toHaveLength(count);
-    expect(risks.join()).not.toContain('ACL');
+    [false, ['writes-lost-after-chmod']],
+    [true, []],
+  ])('warns of a late change only if files move (layout only: %s)', (isLayoutOnly, codes) => {
+    expect(preview(uneven, { isLayoutOnly }).plan?.risks?.map(({ code }) => code) ?? []).toEqual(codes);
+  });
+
+  const scanned = (files: number, largestGiB: number[]): StateSpec => {
+    const largestFiles = largestGiB.map((size, at) => ({ path: `f${at}`, bytes: size * GiB, files: 1 }));
+    const bytes = 90 * GiB;
+    const usage = {
+      ...{
+        namedBytes: bytes,
+        linkedBytes: bytes,
+        diskBytes: bytes,
+        filesystemBytes: bytes,
+        files,
+        largestFiles,
+      },
+      ...{ orphans: { count: 0, bytes: 0 }, directories: [], hasMoreDirectories: false },
+    };
+    const walk = { passedFrom: 1, entries: files, tampered: [], hasMore: false, usage };
+    return { change: onServer('gluster2', bricks({ walk })) };
+  };
+  test.each<[string, StateSpec, string]>([
+    ['without a scan', {}, 'about 40 GiB move in 13m 39s at 50 MiB/s'],
+    ['of equal files', scanned(900, []), 'about 400 files with 40 GiB move in 14m 59s at 50 MiB/s'],
+    // The layout lets half of them leave.
+    [
+      'of a few large files',
+      scanned(9_000, [20, 20, 20, 20]),
+      'about 2 files with 40 GiB move in 13m 40s at 50 MiB/s',
+    ],
+    [
+      'of large and small files',
+      scanned(502, [20, 20]),
+      'about 201 files with 40 GiB move in 14m 19s at 50 MiB/s',
+    ],
+  ])('estimates the files, bytes and time of a volume %s', (_, spec, sentence) => {
+    expect(preview(uneven, {}, spec).plan?.reasons.find((each) => each.startsWith('about'))).toBe(
+      `${sentence}, the largest first; files that are in use or have hard links stay`,
+    );
+  });
+
+  test('moves files on a server with a data brick, never on that of an arbiter', () => {
+    const servers = alikeServers(3, { b1: { freePercent: 10 }, b2: { freePercent: 90 } });
+    const specs = [1, 2].flatMap((set) => [2, 3, 1].map((at) => `gluster${at}:b${set}/vol1-${set}`));
+    const cluster: ClusterSpec = {
+      servers,
+      volumes: { vol1: { kind: 'arbiter', members: 3, bricks: specs } },
+    };
+    const { plan } = preview(cluster);
+    expect(plan?.steps.at(-1)).toMatchObject({
+      kind: 'rebalance',
+      server: 'gluster2',
+      path: '/bricks/b1/vol1-1',
+    });
+    const onArbiter = {
+      ...plan!,
+      steps: plan!.steps.with(-1, { ...plan!.steps.at(-1), server: 'gluster1' } as Step),
+    };
+    const seen = viewCluster(buildState(cluster), morning);
+    expect(checkPlan({ ...onArbiter, hash: hashPlan(onArbiter) }, seen, () => defaultPolicy)).toMatchObject([
+      { sentence: expect.stringContaining('move files off its bricks') },
+    ]);
   });
 
   test('of the layout alone moves nothing and has no balance', () => {
@@ -87,26 +135,12 @@ describe('a preview', () => {
     });
   });
 
-  test('lowers cluster.min-free-disk for the move where all subvolumes are nearly full', () => {
-    const steps = words(preview(nearlyFull).plan!);
-    expect(steps).toEqual([
-      'record-files',
-      'cluster.min-free-disk=1%',
+  test('leaves cluster.min-free-disk alone where all subvolumes are nearly full', () => {
+    const servers = alikeServers(2, { b1: { freePercent: 1 }, b2: { freePercent: 9 } });
+    expect(words(preview({ ...uneven, servers }).plan!)).toEqual([
       'cluster.lookup-optimize=off',
+      'fix-layout',
       'rebalance',
-      'cluster.min-free-disk=10%',
-      'verify-files',
-    ]);
-  });
-
-  test('keeps the cluster.min-free-disk that an operator has set', () => {
-    const options = { 'cluster.min-free-disk': '5%' };
-    const own = { ...nearlyFull, volumes: { vol1: { ...vol1, options } } };
-    expect(words(preview(own).plan!)).toEqual([
-      'record-files',
-      'cluster.lookup-optimize=off',
-      'rebalance',
-      'verify-files',
     ]);
   });
 
@@ -151,6 +185,12 @@ describe('a preview', () => {
       {},
       /vol1 is sharded/,
     ],
+    [
+      'changes during a move would go unnoticed',
+      { ...uneven, volumes: { vol1: { ...vol1, options: { 'features.ctime': 'off' } } } },
+      {},
+      /features.ctime of vol1 is off, .* gluster volume reset vol1 features.ctime/,
+    ],
     ['Gluster loses data in it', uneven, gluster({ version: '11.0' }), /can delete files/],
     ['a server is silent', uneven, { silentMs: { gluster2: 60_000 } }, /no recent data from gluster2/],
     [
@@ -176,46 +216,39 @@ describe('the judge', () => {
       .map(({ law, sentence }) => `${law} ${sentence}`)
       .join('\n');
   };
-  const [, option, throttle, move] = good.steps as [Step, Step, Step, Step];
+  const [option, fix, throttle, move] = good.steps as [Step, Step, Step, Step];
 
   test('finds nothing in plans as they were written', () => {
     expect([judge(good), judge(layout)]).toEqual(['', '']);
   });
 
-  test('accepts a lower cluster.min-free-disk only if it is restored', () => {
-    const plan = preview(nearlyFull).plan!;
-    expect(judge(plan)).toBe('');
-    expect(judge(plan, plan.steps.toSpliced(-2, 1))).toMatch(/may only turn off cluster.lookup-optimize/);
-  });
-
-  test.each([
-    ['10%', ''],
-    ['5%', 'form cluster.min-free-disk of vol1 is now 5%, which the plan would overwrite'],
-  ])('compares the plan with a cluster.min-free-disk that was set to %s meanwhile', (value, sentence) => {
-    const options = { 'cluster.min-free-disk': value };
-    const { plan } = preview(nearlyFull);
-    expect(judge(plan!, plan!.steps, { ...uneven, volumes: { vol1: { ...vol1, options } } })).toBe(sentence);
-  });
-
   test.each<[string, Plan, Step[], RegExp]>([
-    ['files that clients would not find', good, [throttle, move], /clients would not find some files/],
+    ['files that clients would not find', good, [fix, throttle, move], /clients would not find some files/],
     [
       'the option after the move',
       good,
-      [throttle, move, option],
+      [fix, throttle, move, option],
       /may only turn off cluster.lookup-optimize/,
     ],
     [
       'another throttle than was asked for',
       good,
-      [option, move],
+      [option, fix, move],
       /longWork.throttle lazy, but the plan uses none/,
+    ],
+    ['a new layout without a move', good, [option, fix], /and then move files/],
+    ['a move before the new layout', good, [option, throttle, move, fix], /fix the layout, and then move/],
+    [
+      'a move off another directory',
+      good,
+      [option, fix, throttle, { ...move, path: '/bricks/b1/other' } as Step],
+      /move files off its bricks/,
     ],
     ['a move in a plan for the layout alone', layout, [option, move], /is one fix-layout/],
     [
       'another option',
       good,
-      [{ ...option, option: 'auth.allow' } as Step, throttle, move],
+      [{ ...option, option: 'auth.allow' } as Step, fix, throttle, move],
       /may only turn off cluster.lookup-optimize/,
     ],
   ])('finds %s', (_, plan, steps, sentence) => {
@@ -224,20 +257,21 @@ describe('the judge', () => {
 });
 
 describe('a plan that was approved', () => {
-  test('sets the option, moves files, and measures the rate for the next preview', () => {
+  test('sets the option, moves files, and spares the next plan the layout and a guess at the rate', () => {
     const pool = approved();
     run(pool, 5, 60_000);
-    expect(pool.orders.map(({ step }) => step.kind)).toEqual(['record-files', 'set-option', 'rebalance']);
-    const task = pool.cluster.volumes.vol1!.rebalance!;
-    pool.cluster.volumes.vol1!.rebalance = { ...task, bytes: 10 * GiB, files: 100 };
     finishRebalances(pool);
+    run(pool, 3, 60_000);
+    expect(pool.orders.map(({ step }) => step.kind)).toEqual(['set-option', 'fix-layout', 'rebalance']);
+    changeMoves(pool.cluster, { status: 'done', bytes: 20 * GiB, files: 100 });
     expect(run(pool, 3, 60_000).status).toBe('done');
     const { steps } = recordOf(pool);
-    // Both servers report what they have moved.
     expect(steps[2]?.movedBytes).toBe(20 * GiB);
     const ms = steps[2]!.endedAt! - steps[2]!.firstOrderedAt!;
     const next = preview(uneven, {}, { rest: { plans: pool.memory.plans } });
     expect(next.plan?.balance?.expectedMs).toBe(2 * ms);
+    expect(next.plan?.reasons.join()).toContain('at the rate measured on this volume');
+    expect(words(next.plan!)).toEqual(['cluster.lookup-optimize=off', 'rebalance']);
     const tiny = { ...recordOf(pool), steps: steps.with(2, { ...steps[2]!, movedBytes: 4_096 }) };
     const plans = new Map([[tiny.plan.id, tiny]]);
     expect(preview(uneven, {}, { rest: { plans } }).plan?.balance?.expectedMs).toBeNull();

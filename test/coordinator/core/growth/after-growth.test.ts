@@ -43,8 +43,9 @@ test.each([
   const pool = createPool(cluster);
   const { plan, status } = runToEnd(pool, { policies: { vol1: { ...autoPolicy, rebalance: 'data' } } });
   expect(status).toBe('done');
-  expect(plan.steps.slice(-4, -2)).toMatchObject([
+  expect(plan.steps.slice(-4, -1)).toMatchObject([
     { kind: 'set-option', option: 'cluster.lookup-optimize', value: 'off' },
+    { kind: 'fix-layout' },
     { kind: 'rebalance' },
   ]);
   expect(pool.cluster.volumes.vol1?.options).toMatchObject({ 'cluster.lookup-optimize': 'off' });

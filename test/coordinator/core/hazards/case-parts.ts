@@ -60,6 +60,11 @@ export const plans = {
   layout: { cluster: clusterOf(20, 90), request: { ...rebalance, isLayoutOnly: true } },
   rebalance: { cluster: clusterOf(20, 90), request: rebalance },
   'rebalance when full': { cluster: clusterOf(1, 9), request: rebalance },
+  'shrink when full': {
+    cluster: clusterOf(15, 92),
+    request: { kind: 'shrink', subvolume: null },
+    policy: { level: { freePercent: 5 } },
+  },
   shrink: { cluster: clusterOf(60, 90), request: { kind: 'shrink', subvolume: null } },
   'dispersed shrink': { cluster: dispersed, request: { kind: 'shrink', subvolume: null } },
   'dispersed expansion': { cluster: dispersed, request: { kind: 'grow' } },
@@ -103,6 +108,7 @@ export const replacements: Held = {
 export const placements: Held = { ...adds, ...replacements };
 export const removals: Held = {
   shrink: ['remove-brick-start'],
+  'shrink when full': ['remove-brick-start'],
   'dispersed shrink': ['remove-brick-start'],
   retirement: ['remove-brick-start'],
 };
@@ -111,12 +117,17 @@ export const rebalances: Held = {
   'dispersed rebalance': ['rebalance'],
   'rebalance when full': ['rebalance'],
 };
-export const moves: Held = { ...removals, ...rebalances, 'expansion with moves': ['rebalance'] };
+export const guardedMoves: Held = { ...rebalances, 'expansion with moves': ['rebalance'] };
+export const moves: Held = { ...removals, ...guardedMoves };
+const wholeRebalance: StepKind[] = ['fix-layout', 'rebalance'];
 export const layouts: Held = {
   ...adds,
   ...moves,
   expansion: ['add-brick', 'fix-layout'],
-  'expansion with moves': ['add-brick', 'rebalance'],
+  'expansion with moves': ['add-brick', ...wholeRebalance],
+  rebalance: wholeRebalance,
+  'dispersed rebalance': wholeRebalance,
+  'rebalance when full': wholeRebalance,
   'dispersed expansion': ['add-brick', 'fix-layout'],
   layout: ['fix-layout'],
   retirement: ['add-brick', 'fix-layout', 'remove-brick-start'],
@@ -124,6 +135,7 @@ export const layouts: Held = {
 export const wholeRemoval: StepKind[] = ['remove-brick-start', 'remove-brick-commit'];
 export const commits: Held = {
   shrink: wholeRemoval,
+  'shrink when full': wholeRemoval,
   'dispersed shrink': wholeRemoval,
   retirement: wholeRemoval,
 };

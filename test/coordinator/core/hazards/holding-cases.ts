@@ -10,6 +10,7 @@ import {
   declared,
   disks,
   everywhere,
+  guardedMoves,
   type HazardCase,
   type Held,
   layouts,
@@ -54,6 +55,12 @@ export const holdingCases: Record<string, HazardCase> = {
       ],
     ]),
   ),
+  'features.ctime is off': {
+    ...ofMoves,
+    appears: set({ 'features.ctime': 'off' }),
+    says: /features.ctime of vol1 is off/,
+    holds: guardedMoves,
+  },
   shards: {
     of: 'shards-corrupted',
     replans,
@@ -106,10 +113,10 @@ export const holdingCases: Record<string, HazardCase> = {
   },
   'an own min-free-disk': {
     of: 'moves-limited',
-    replans: ['rebalance when full'],
+    replans: ['shrink when full'],
     appears: set({ 'cluster.min-free-disk': '5%' }),
     says: /would overwrite/,
-    holds: { 'rebalance when full': ['set-option'] },
+    holds: { 'shrink when full': ['set-option'] },
   },
   'GlusterFS 11.0': {
     of: 'rebalance-deletes-files',
@@ -127,7 +134,7 @@ export const holdingCases: Record<string, HazardCase> = {
     holds: {
       'dispersed shrink': wholeRemoval,
       'dispersed expansion': ['add-brick', 'fix-layout'],
-      'dispersed rebalance': ['rebalance'],
+      'dispersed rebalance': ['fix-layout', 'rebalance'],
     },
   },
   'a stranded client': {
@@ -209,7 +216,7 @@ export const holdingCases: Record<string, HazardCase> = {
     },
     says: /half-added/,
     // A change of the volume is not confirmed meanwhile, so the steps after it are never reached.
-    holds: { ...layouts, ...placements, ...commits, 'rebalance when full': ['set-option'] },
+    holds: { ...layouts, ...placements, ...commits, 'shrink when full': ['set-option'] },
   },
   'too few inodes on the emptier subvolume': {
     appears: {

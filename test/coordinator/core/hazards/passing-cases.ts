@@ -27,19 +27,19 @@ const lockedOnLeaving = all(
 
 export const passingCases: Record<string, HazardCase> = {
   ...Object.fromEntries(
-    (
-      [
-        'writes-lost-after-chmod',
-        'appends-repeated',
-        'files-lost-in-crash',
-        'files-duplicated-in-crash',
-      ] as const
-    ).map((of): [string, HazardCase] => [of, { of, appears: {}, warns: [of, moves] }]),
+    (['appends-repeated', 'files-lost-in-crash', 'files-duplicated-in-crash'] as const).map(
+      (of): [string, HazardCase] => [of, { of, appears: {}, warns: [of, removals] }],
+    ),
   ),
+  'writes-lost-after-chmod': {
+    of: 'writes-lost-after-chmod',
+    appears: {},
+    warns: ['writes-lost-after-chmod', moves],
+  },
   'an ACL of the root': {
     of: 'acls-inherited',
     appears: { change: everywhere(bricks({ rootAclCount: 2 })) },
-    warns: ['acls-inherited', moves],
+    warns: ['acls-inherited', removals],
   },
   'a volume without a thin arbiter': { of: 'thin-arbiter', appears: {} },
   'a deleted open file': {

@@ -27,7 +27,7 @@ test.each(
   const policy = changedPolicy(autoPolicy, { mode, balance: { mode: balance }, rebalance });
   const warning = warningOf(policy);
   expect(warning?.severity).toBe(movesFiles(policy) ? 'warning' : undefined);
-  expect(warning?.remedy.includes('lose writes') ?? false).toBe(movesFiles(policy));
+  expect(warning?.remedy.includes('can lose that change') ?? false).toBe(movesFiles(policy));
   const command = warning?.remedy.split('Run: ')[1];
   expect(warningOfMoves(policy, 'vol1')?.split('To require approval: ')[1]).toBe(command);
   const safe = changedPolicy(policy, changeIn(policy, command?.split(' --set ').slice(1) ?? []));

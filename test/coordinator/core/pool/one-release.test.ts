@@ -171,15 +171,16 @@ describe('a plan under way', () => {
     expect(recordOf(pool).message).toMatch(/^given up after 30 min.*gluster2/);
   });
 
-  test('sees its add-brick to the end, but moves no files', () => {
+  test('sees its add-brick and its layout to the end, but moves no files', () => {
     const pool = createPool(withThird);
     const moving = { policies: { vol1: { ...autoPolicy, rebalance: 'data' } } } as const;
     while (!ordered(pool).includes('add-brick')) activate(pool, moving);
     passHours(pool, { ...outdated('gluster1'), ...moving });
     const { plan, steps } = recordOf(pool);
     const held = steps.findIndex(({ status }) => status !== 'done');
-    expect([plan.steps[held - 1]?.kind, steps[held]?.message]).toEqual([
-      'add-brick',
+    expect([plan.steps[held - 1]?.kind, plan.steps[held]?.kind, steps[held]?.message]).toEqual([
+      'fix-layout',
+      'rebalance',
       `on hold: ${why('gluster1')}`,
     ]);
     expect(runToEnd(pool, moving).status).toBe('done');

@@ -1,14 +1,13 @@
-// The documentation of the policy says what the schema says: the table in the guide is held against it row by row.
+// The table of the policy in the guide is generated here from the schema. To renew it: npx vitest run --project unit policy-fields --update
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
 import { policyFields } from '../../../../shared/model/policy/policy-fields.ts';
 import { settingsOf } from '../../../../shared/model/policy/policy-settings.ts';
 
-const guide = readFileSync(
-  new URL('../../../../packaging/documentation/guide/reference.md', import.meta.url),
-  'utf8',
-);
+const page = join(import.meta.dirname, '../../../../packaging/documentation/guide/reference.md');
+const betweenMarkers = /(?<=<!-- policy -->\n).*(?=<!-- \/policy -->)/s;
 
 test('every field has a default and a reason', () => {
   for (const { key, fallback, description } of policyFields()) {
@@ -26,10 +25,12 @@ test('the fields are those that the command line knows', () => {
   );
 });
 
-test('the table in the guide has a row for each field, with its default and its reason', () => {
+test('the table in the guide has a row for each field, with its default and its reason', async () => {
   const rows = policyFields().map(
     ({ key, fallback, description }) => `| \`${key}\` | ${fallback} | ${description} |`,
   );
-  const table = guide.slice(guide.indexOf('| field | default |'));
-  expect(table.split('\n').slice(2, 2 + rows.length)).toEqual(rows);
+  const table = ['| field | default | what it does, and why the default |', '| --- | --- | --- |', ...rows];
+  const text = readFileSync(page, 'utf8');
+  expect(text).toMatch(betweenMarkers);
+  await expect(text.replace(betweenMarkers, () => `\n${table.join('\n')}\n\n`)).toMatchFileSnapshot(page);
 });

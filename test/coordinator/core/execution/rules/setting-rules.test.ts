@@ -14,6 +14,7 @@ import { wide } from '../../../../support/plans/removal-in-flight.ts';
 import {
   activate,
   createPool,
+  finishRebalances,
   runToEnd,
   type SimulatedPool,
 } from '../../../../support/plans/simulated-pool.ts';
@@ -37,13 +38,13 @@ const kindsOf = ({ steps }: Pick<Plan, 'steps'>) => steps.map(({ kind }) => kind
 describe('a growth with a full rebalance', () => {
   test('sets the throttle of the policy first, and it stays set', () => {
     const pool = createPool(fillingCluster);
-    expect(kindsOf(grown(pool, 'lazy')).slice(-6, -2)).toEqual([
+    expect(kindsOf(grown(pool, 'lazy')).slice(-5, -1)).toEqual([
       'add-brick',
-      'record-files',
+      'fix-layout',
       'set-throttle',
       'rebalance',
     ]);
-    expect(pool.orders.map(({ step }) => step.kind).slice(-4, -2)).toEqual(['set-throttle', 'rebalance']);
+    expect(pool.orders.map(({ step }) => step.kind).slice(-3, -1)).toEqual(['set-throttle', 'rebalance']);
     expect(pool.cluster.volumes.vol1?.options).toMatchObject({ 'cluster.rebal-throttle': 'lazy' });
   });
 
@@ -63,6 +64,7 @@ describe('a growth with a full rebalance', () => {
     pool.interfere = ({ step }) => (step.kind === 'set-throttle' ? 'lost' : undefined);
     for (let transition = 0; transition < 20; transition += 1) {
       activate(pool, { policies: { vol1: moving('lazy') } });
+      finishRebalances(pool);
       pool.now += 1000;
     }
     expect(pool.orders.at(-1)?.step.kind).toBe('set-throttle');

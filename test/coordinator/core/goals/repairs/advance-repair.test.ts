@@ -129,14 +129,14 @@ describe('after the last step', () => {
 describe('beside another plan of the volume', () => {
   test('it goes first if that plan is stuck on the brick, which then continues', () => {
     const pool = approved();
-    const rebalances = () => pool.orders.filter(({ step }) => step.kind === 'rebalance');
+    const layouts = () => pool.orders.filter(({ step }) => step.kind === 'fix-layout');
     for (let turn = 0; turn < 6; turn += 1) activate(pool, down);
     const { pass, ordered } = repairIn('running', pool);
     pass(1000, down);
-    expect([ordered(), rebalances()]).toEqual([['force-start'], []]);
+    expect([ordered(), layouts()]).toEqual([['force-start'], []]);
     pass(1000);
     expect(pass(1000).status).toBe('done');
-    expect(rebalances()).toHaveLength(1);
+    expect(layouts()).toHaveLength(1);
   });
 
   test('it waits for an order that is out', () => {

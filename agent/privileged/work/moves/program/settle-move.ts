@@ -1,0 +1,154 @@
+// Ends a move that has a record: after its call, after a kill, or after a power cut. It may be killed at any line and run again.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
+import type { DoubtfulFile } from '../../../../../shared/model/report/moves.ts';
+import { attribute } from '../../../brick/attributes.ts';
+import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
+import { hasGfid, withMounted } from '../../copies/executor/copy.ts';
+import { noteDoubt } from '../doubtful-files.ts';
+import { copyBeside, promoteCopy, removeName, undoMove } from './end-move.ts';
+import { type FileState, lacksData, readContent } from './file-state.ts';
+import { isLive, judgeCopies, judgePin } from './judge-copies.ts';
+import { onEach, statesOn } from './move-copies.ts';
+import { type MoveTask, type MoveWork, syncBricks, withDestination, withMoveWork } from './move-mounts.ts';
+import { dropRecord, type MoveRecord, placeIn, readRecord } from './move-record.ts';
+
+/** What the watcher of the move knows. */
+export interface Witness {
+  readonly isTouched: boolean;
+  readonly isDeleted: boolean;
+  /** Repeats what GlusterFS has dropped, on the subvolume that has the file now. */
+  mend(subvolume: string): Promise<unknown>;
+}
+
+/** The mount of a killed mover ends a second after it. */
+const orphanMs = 5_000;
+/** For a client whose write is not stamped yet. */
+const stampMs = 1_000;
+
+/** The task for a brick with an open move. Its error names the file. */
+export function settleMoves(task: MoveTask): Promise<unknown> {
+  return withMoveWork(task, async (work) => {
+    const { subvolume } = work.own;
+    const record = await readRecord(work.own, work);
+    if (record === null) return null;
+    return withDestination(subvolume, work, () => settleLeft(subvolume, work)).catch((error: unknown) => {
+      throw new MortarError('command-failed', `/${record.path}: ${describeError(error)}`);
+    });
+  });
+}
+
+export function noteMove(
+  { gfid, move, path }: MoveRecord,
+  doubt: DoubtfulFile['doubt'],
+  work: MoveWork,
+): Promise<void> {
+  return noteDoubt(gfid, { volumeId: work.volumeId, move, path, doubt, at: Date.now() }, work);
+}
+
+/** Settles what earlier tasks have left on a destination, whose lock the caller has. */
+export async function settleLeft(destination: string, work: MoveWork): Promise<void> {
+  for (const brick of work.bricksOf(destination)) {
+    const record = await readRecord(brick, work);
+    if (record === null) continue;
+    await sleep(orphanMs);
+    await settleMove(record, work);
+  }
+}
+
+/** Returns whether the file has moved. Throws, and keeps the record, unless all bricks of both subvolumes respond. */
+export async function settleMove(record: MoveRecord, work: MoveWork, witness?: Witness): Promise<boolean> {
+  const { gfid, source, destination, state: before } = record;
+  const [old, moved, names] = await Promise.all([
+    statesOn(source, gfid, work),
+    statesOn(destination, gfid, work),
+    namesOf(record, work),
+  ]);
+  const isNamed = names.includes(true);
+  let ending = judgeCopies({ before, old, moved, isNamed });
+  if (ending === 'check-pin') {
+    const pin = witness?.isDeleted ? null : await contentOf(record, work);
+    const verdict = judgePin({ pin, recorded: record.content, old, isNamed });
+    if (verdict.doubt !== null) await noteMove(record, verdict.doubt, work);
+    ending = verdict.ending;
+  }
+  // A chmod right after the switch makes the old copy look like a file again, although GlusterFS empties it.
+  if (ending === 'undo' && witness && moved.some(isLive) && (await isEmptied(record, work)))
+    ending = 'keep-both';
+  const isLate = ending === 'finish' && isNamed && witness?.isTouched;
+  if (isLate) await noteMove(record, 'touched', work);
+  if (ending === 'undo') await undoMove(record, work);
+  else {
+    const isTaken = await promoteCopy(record, moved, names, work);
+    if (ending === 'keep-both') await copyBeside(record, work);
+    if (isTaken || ending === 'keep-both') await noteMove(record, 'doubled', work);
+    // The only copy must be durable before the other one goes.
+    if (old.some(isLive)) await syncBricks(work.bricksOf(destination), work);
+    await removeName(source, record.name, record, work);
+  }
+  const home = ending === 'undo' ? source : destination;
+  await witness?.mend(home);
+  await restoreCapability(record, home, work);
+  await syncBricks([source, destination].flatMap(work.bricksOf), work);
+  // Clients can see the pin now, so it does not wait for the comparison.
+  await removeName(destination, record.pin, record, work);
+  if (ending === 'finish' && !isLate && (await differs(record, work)))
+    await noteMove(record, 'differs', work);
+  await dropRecord(record, work);
+  return ending !== 'undo';
+}
+
+/** For each brick of the destination, whether the new copy has a name besides its pin. */
+async function namesOf(record: MoveRecord, work: MoveWork): Promise<boolean[]> {
+  const { destination, gfid } = record;
+  const links = await onEach(destination, { gfid }, work, ({ status }) => status.links);
+  const pins = await onEach(destination, { path: placeIn(record, record.pin) }, work, (copy) =>
+    hasGfid(copy, gfid),
+  );
+  return links.map((count, at) => (count ?? 0) > Number(pins[at]));
+}
+
+/** GlusterFS drops it also if the file stays. A write or a chown of a client drops it rightly. */
+async function restoreCapability(record: MoveRecord, home: string, work: MoveWork): Promise<void> {
+  const { gfid, capability, state } = record;
+  if (capability === null) return;
+  const states = await statesOn(home, gfid, work);
+  if (!states.every((now) => now?.uid === state.uid && now.gid === state.gid)) return;
+  const isTouched = states.some((now) => now !== null && now.ctime > state.ctime);
+  if (isTouched && (await contentOf(record, work, home)) !== record.content) return;
+  const lacks = await onEach(
+    home,
+    { gfid },
+    work,
+    ({ descriptor }) => attributeOf(descriptor, attribute.capability) === null,
+  );
+  if (lacks.includes(true))
+    await withMounted(home, { gfid }, work, ({ descriptor }) =>
+      setAttribute(descriptor, attribute.capability, capability),
+    );
+}
+
+async function isEmptied({ source, destination, gfid }: MoveRecord, work: MoveWork): Promise<boolean> {
+  const lacks = await withMounted(source, { gfid }, work, (old) =>
+    withMounted(destination, { gfid }, work, (moved) => lacksData(old.pinned, moved.pinned)),
+  );
+  return lacks !== false;
+}
+
+function contentOf(record: MoveRecord, work: MoveWork, on = record.destination): Promise<string | null> {
+  return withMounted(on, { gfid: record.gfid }, work, ({ pinned }) => readContent(pinned));
+}
+
+/** A file that a client has changed or deleted since cannot be compared. */
+async function differs(record: MoveRecord, work: MoveWork): Promise<boolean> {
+  const { destination, gfid, state } = record;
+  const fields = ['mode', 'uid', 'gid', 'mtime', 'attributes'] as const;
+  const isSame = (now: FileState | null): boolean => fields.every((field) => now?.[field] === state[field]);
+  if (
+    (await contentOf(record, work)) === record.content &&
+    (await statesOn(destination, gfid, work)).every(isSame)
+  )
+    return false;
+  await sleep(stampMs);
+  return (await statesOn(destination, gfid, work)).every((now) => now !== null && now.ctime <= state.ctime);
+}

@@ -1,0 +1,69 @@
+// A rebalance of one brick lists its files, and moves the largest until its goal is met.
+import { expect, test } from 'vitest';
+import { findMovable } from '../../../../../agent/privileged/work/moves/program/find-movable.ts';
+import { type Relief, relieveBrick } from '../../../../../agent/privileged/work/moves/relieve-brick.ts';
+import {
+  addStays,
+  type Stay,
+  type Stays,
+  staysOf,
+} from '../../../../../agent/privileged/work/moves/stays.ts';
+import { gfidOf } from '../../../../support/reports/inspected-state.ts';
+import { scratchBrick } from '../../brick/entries/scratch-brick.ts';
+
+const volumeId = gfidOf(1);
+
+function makeBrick(): string {
+  return scratchBrick(`setfattr -n trusted.glusterfs.volume-id -v $(printf 0x%032d 1) .; mkdir d .trashcan
+    for size in 8 64 32 16; do head -c \${size}K /dev/urandom >d/$size; done
+    touch empty; head -c 99K /dev/urandom | tee link >.trashcan/old; chmod 1000 link; ln -s d/8 symbolic`)
+    .brick;
+}
+
+/** Each batch handles one file, and the goal is met after `goal` moves. `stayOf` is asked at each attempt. */
+async function relieve(goal: number, stayOf: (path: string, isLenient: boolean) => Stay | null) {
+  const events: string[] = [];
+  const moved = new Set<string>();
+  const message = await relieveBrick({
+    ...{ brick: makeBrick(), volumeId },
+    runTask: (async (_: string, listing: never) => findMovable(listing)) as unknown as Relief['runTask'],
+    pause: async () => void events.push('pause'),
+    async moveBatch({ files, isLenient }) {
+      let stays: Stays = {};
+      for (const path of files.slice(0, 1).filter((each) => !moved.has(each))) {
+        const stay = stayOf(path, isLenient);
+        if (stay === null) events.push(path) && moved.add(path);
+        else stays = addStays(stays, staysOf(stay, path, 1024));
+      }
+      const need = moved.size < goal ? 'space' : null;
+      return { handled: 1, files: 0, bytes: 0, stays, need, shortfall: 'too full' };
+    },
+  });
+  return { events, message };
+}
+
+test('for inodes the smallest files come first, and empty ones count', () => {
+  expect(findMovable({ brick: makeBrick(), volumeId, need: 'inodes', after: null })).toEqual({
+    files: ['empty', 'd/8', 'd/16', 'd/32', 'd/64'],
+    next: null,
+  });
+});
+
+test('the largest files move, and no more than the goal needs', async () => {
+  expect(await relieve(2, () => null)).toEqual({ events: ['d/64', 'd/32'], message: '' });
+  expect(await relieve(0, () => null)).toEqual({ events: [], message: '' });
+});
+
+test('a file that has just changed gets a second chance after a pause', async () => {
+  const { events } = await relieve(4, (path, isLenient) => (path === 'd/32' && !isLenient ? 'recent' : null));
+  expect(events).toEqual(['d/64', 'd/16', 'd/8', 'pause', 'd/32']);
+});
+
+test('a goal that is missed names the files that stay', async () => {
+  const { message } = await relieve(4, (path) =>
+    path === 'd/8' ? null : path === 'd/16' ? 'linked' : 'placed',
+  );
+  expect(message).toBe(
+    'too full; 2 files (2 KiB, such as /d/64): the layout has them here; 1 file (1 KiB, such as /d/16): they have hard links',
+  );
+});

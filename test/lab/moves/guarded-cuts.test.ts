@@ -1,0 +1,211 @@
+// Interrupts one move on each type of volume, by a kill or a power cut. No operator acts. Each file must then be there once, and unchanged.
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expectIntact } from '../machinery/clients/expect-intact.ts';
+import { describeLab } from '../machinery/describe-lab.ts';
+import { syncDisks } from '../machinery/faults/power-cut.ts';
+import { wantsAllCases } from '../machinery/shortcuts.ts';
+import { triedDistributions } from '../machinery/tried-distributions.ts';
+import type { MortarLab } from '../mortar.ts';
+import {
+  brickOf,
+  createGuarded,
+  doubtfulIn,
+  type GuardedVolume,
+  guardedPrelude,
+  guardedVolumes,
+  listOpenMoves,
+  startGuardedLab,
+} from './guarded-volumes.ts';
+
+const onExt4: GuardedVolume = { name: 'old', shape: '', from: [1], to: [2], slot: '/bricks/ext4' };
+const volumes = [...guardedVolumes, onExt4];
+
+/** Halts the mover in the phase of /run/phase: before the call of GlusterFS, during its copying, or right after it. */
+const wrapper = `#!/bin/sh
+[ "$2" = trusted.distribute.migrate-data ] || exec /usr/bin/setfattr "$@"
+name=$(readlink "$5" | sed 's|.*/||; s|_.*||'); source=$(echo /bricks/*/$name-from)/$(readlink "$5" | sed 's|.*/mount/||')
+kill -STOP $PPID
+case $(cat /run/phase) in
+  during) /usr/bin/setfattr "$@" & until [ -k "$source" ]; do :; done
+    for mount in $(pgrep -f 'glusterfs .*client-pid=-3'); do
+      grep -qs "^volume $name-dht" /proc/$mount/root/run/mortar-mount/part.vol && kill -STOP $mount
+    done ;;
+  after) /usr/bin/setfattr "$@" ;;
+esac
+touch /run/halted-$name; exec sleep 600
+`;
+
+interface Round {
+  readonly phase: 'before' | 'during' | 'after';
+  /** None stands for a kill of the mover. */
+  readonly cut: readonly number[];
+  /** The side whose disks the kernel happens to write just before. */
+  readonly synced?: 'from' | 'to';
+  /** What a client does with `$file` before the move is settled. */
+  readonly client?: 'reads' | 'replaces';
+}
+
+const all = [1, 2, 3];
+const usualRounds: readonly Round[] = [
+  { phase: 'during', cut: [] },
+  { phase: 'during', cut: [2] },
+  { phase: 'after', cut: all, synced: 'from', client: 'reads' },
+  { phase: 'after', cut: all, synced: 'to' },
+  { phase: 'after', cut: [2], synced: 'from' },
+];
+const furtherRounds: readonly Round[] = [
+  { phase: 'after', cut: [] },
+  { phase: 'before', cut: all },
+  { phase: 'during', cut: all, synced: 'from' },
+  { phase: 'during', cut: [1] },
+  { phase: 'after', cut: [1], synced: 'to' },
+  { phase: 'after', cut: all },
+  { phase: 'after', cut: all, synced: 'from', client: 'replaces' },
+];
+const rounds = [...usualRounds, ...(wantsAllCases() ? furtherRounds : [])];
+
+const describeFile = (path: string): string =>
+  `stat -c '%s %a %u:%g %i %h %y' ${path}; sha256sum <${path}; getfattr -d -e hex -m '^(user|system|security)' ${path} | tail -n +2`;
+
+for (const distribution of triedDistributions())
+  describeLab(`interrupted moves on ${distribution}`, () => {
+    let mortar: MortarLab;
+    const sh = (volume: GuardedVolume, script: string): Promise<string> =>
+      mortar.lab.server(1).sh(`${guardedPrelude(volume)}\n${script}`, { timeoutMs: 300_000 });
+    const inAll = (script: (volume: GuardedVolume) => string): Promise<string[]> =>
+      Promise.all(volumes.map((volume) => sh(volume, script(volume))));
+    const on = async (servers: readonly number[], script: string): Promise<string> =>
+      (await Promise.all(servers.map((n) => mortar.lab.server(n).sh(script)))).join('');
+
+    beforeAll(async () => {
+      mortar = await startGuardedLab('cuts', distribution);
+      await on(
+        [1, 2],
+        `mkfs.ext4 -q -F -I 512 /dev/vdd; cd /etc/systemd/system
+        sed "s|^What=.*|What=UUID=$(blkid -p -s UUID -o value /dev/vdd)|; s|/b1|/ext4|; s|^Type=.*|Type=ext4\\nOptions=commit=30|" bricks-b1.mount >bricks-ext4.mount
+        until systemctl enable --now bricks-ext4.mount; do sleep 0.3; done`,
+      );
+      await on([1], 'fallocate -l 400M /bricks/ext4/filler');
+      await createGuarded(mortar, volumes);
+      await mortar.lab.server(1).writeFile('/usr/local/bin/setfattr', wrapper);
+      await on([1], 'chmod 755 /usr/local/bin/setfattr');
+    });
+    afterAll(() => mortar?.stop());
+
+    async function untilAllUp(): Promise<void> {
+      const online = `gluster volume status all | grep -c '^Brick.* Y ' || true`;
+      const bricks = volumes.flatMap(({ from, to }) => [...from, ...to]).length;
+      await mortar.until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000);
+    }
+
+    async function interrupt({ cut, synced, client }: Round): Promise<void> {
+      const { lab } = mortar;
+      if (synced !== undefined) {
+        await on(all, `sync -f /bricks/${synced === 'from' ? 'b1' : 'b2'}`);
+        await on(onExt4[synced], 'sync -f /bricks/ext4');
+      }
+      if (client !== undefined)
+        await on(
+          all,
+          'touch /etc/mortar/hold; mkdir -p /etc/systemd/system/mortar-privileged.service.d; printf "[Unit]\\nConditionPathExists=!/etc/mortar/hold\\n" >/etc/systemd/system/mortar-privileged.service.d/hold.conf',
+        );
+      await on(
+        cut.filter((n) => n < 3),
+        'xfs_io -x -c shutdown /bricks/ext4',
+      );
+      await Promise.all(cut.map((n) => lab.server(n).powerCut()));
+      await Promise.all(cut.map((n) => lab.server(n).boot()));
+      await lab.startGluster();
+      if (!cut.includes(1))
+        await on(
+          [1],
+          `systemctl kill --signal=KILL 'mover-*'; pkill -KILL -f '^/usr/sbin/glusterfs .*client-pid=-3|^glusterfs .*client-pid=-3' || true`,
+        );
+    }
+
+    test.for(rounds)(
+      '$phase, cut of $cut, $synced synced, client $client',
+      { timeout: 900_000 },
+      async (round) => {
+        const directory = `round${rounds.indexOf(round)}`;
+        const paths = (
+          await inAll(
+            ({
+              name,
+            }) => `remount; mkdir ${directory}; file=$(named ${directory} ${name}_ 0); head -c 12M /dev/urandom >$file
+          chown 7:8 $file; chmod 750 $file; setfattr -n user.colour -v red $file; sync $file
+          setfattr -n security.capability -v 0x0100000200200000000000000000000000000000 $file; misplace $file`,
+          )
+        ).map((path) => path.trim());
+        const pathOf = (volume: GuardedVolume): string => paths[volumes.indexOf(volume)] ?? '';
+        const before = await inAll(
+          (volume) =>
+            `sleep 3; remount; ${describeFile(pathOf(volume))}; cd /; umount -l /mnt/${volume.name}`,
+        );
+        await on(
+          all,
+          `${syncDisks}; ! mountpoint -q /bricks/ext4 || sync -f /bricks/ext4; rm -f /run/halted-*; echo ${round.phase} >/run/phase`,
+        );
+        await inAll(
+          (volume) => `request ${pathOf(volume)} >/run/request-${volume.name}
+        systemd-run --quiet --collect --unit mover-${volume.name} -p StandardInput=file:/run/request-${volume.name} /usr/lib/mortar/bin/node /usr/lib/mortar/reader.mjs
+        for n in $(seq 1200); do [ -e /run/halted-${volume.name} ] && exit; sleep 0.05; done; journalctl -u mover-${volume.name} >&2; false`,
+        );
+        await interrupt(round);
+
+        if (round.client !== undefined) {
+          await on(all, '/usr/lib/mortar/bin/node /usr/lib/mortar/privileged.mjs unfence');
+          await untilAllUp();
+          const action =
+            round.client === 'reads'
+              ? 'ls -l $file || true'
+              : 'ls $file || true; echo new >$file.new; mv $file.new $file; sync $file';
+          await inAll((volume) => `remount; file=${pathOf(volume)}; ${action}`);
+          await on(all, 'rm /etc/mortar/hold');
+          await on(all, 'systemctl start mortar-privileged');
+        }
+        await untilAllUp();
+        await mortar.until(
+          'the moves to be settled',
+          async () => expect(await on(all, listOpenMoves)).toBe('') ?? true,
+          240_000,
+        );
+
+        for (const [at, volume] of volumes.entries()) {
+          const path = pathOf(volume);
+          const names = (await sh(volume, `remount; find ${directory} -type f`)).trim().split('\n');
+          const kept = names.find((name) => name.includes('.mortar-kept-'));
+          const copies = await Promise.all(
+            (['from', 'to'] as const).map((side) =>
+              on(
+                volume[side],
+                `find ${brickOf(volume, side)}/${directory} -type f ! -perm 1000 -printf '%m '`,
+              ),
+            ),
+          );
+          await expectIntact(async () => {
+            if (round.client === 'replaces') {
+              expect(await sh(volume, `cat /mnt/${volume.name}/${path}`)).toBe('new\n');
+              if (kept !== undefined)
+                expect(await sh(volume, describeFile(`/mnt/${volume.name}/${kept}`))).toBe(before[at]);
+              return;
+            }
+            expect(names, volume.name).toEqual([path]);
+            expect(await sh(volume, describeFile(`/mnt/${volume.name}/${path}`)), volume.name).toBe(
+              before[at],
+            );
+            expect(copies.toSorted(), volume.name).toEqual(['', '750 '.repeat(volume.to.length)]);
+          });
+          if (kept !== undefined)
+            await expect.poll(() => doubtfulIn(mortar, volume), { timeout: 90_000 }).toContain(path);
+        }
+        const doubts = await on(
+          all,
+          `grep -rhs ${directory}/ /var/lib/mortar/privileged/doubtful-files || true`,
+        );
+        // A lookup can delete the last name before the move is settled.
+        if (round.client === undefined) expect(doubts).toBe('');
+        else expect(doubts).not.toMatch(/touched|differs/);
+      },
+    );
+  });
