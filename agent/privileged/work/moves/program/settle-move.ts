@@ -73,8 +73,7 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
     ending = verdict.ending;
   }
   // A chmod right after the switch makes the old copy look like a file again, although GlusterFS empties it.
-  if (ending === 'undo' && witness && moved.some(isLive) && (await isEmptied(record, work)))
-    ending = 'keep-both';
+  if (ending === 'undo' && moved.some(isLive) && (await isEmptied(record, work))) ending = 'keep-both';
   const isLate = ending === 'finish' && isNamed && witness?.isTouched;
   if (isLate) await noteMove(record, 'touched', work);
   if (ending === 'undo') await undoMove(record, work);
