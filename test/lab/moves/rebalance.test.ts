@@ -109,8 +109,8 @@ for (const distribution of distributions) {
       const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)] as const;
       const slot = '/bricks/b4';
       const { mountPoint } = await makeVolume([first], { name: 'logs', shape: 'distribute', slot });
-      // As Mortar leaves it when it has started a brick that the check had stopped on its full disk. A running brick ignores 0.
-      await first.sh(`gluster volume set logs network.ping-timeout 5 storage.health-check-interval 1000000000; cd ${mountPoint}
+      // The health check would stop the brick on its full disk.
+      await first.sh(`gluster volume set logs network.ping-timeout 5 storage.health-check-interval 99999; cd ${mountPoint}
         for n in $(seq 56); do head -c 4M /dev/urandom >cold$n; done; sha256sum cold* >~/logs.sums
         for n in $(seq 8); do head -c 6M /dev/zero >hot$n; done; sync -f ${slot}
         gluster --mode=script volume add-brick logs ${second.name}:${slot}/logs-2`);
