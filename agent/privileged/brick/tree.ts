@@ -107,7 +107,7 @@ export function* namesIn(entry: WithMode, descriptor: number): Generator<string>
   }
 }
 
-function pathOfDirectory(brick: string, gfid: string): string | null {
+export function pathOfDirectory(brick: string, gfid: string): string | null {
   const names: string[] = [];
   for (let at = gfid; at !== rootGfid;) {
     const handle = handleOf(brick, at);

@@ -42,7 +42,7 @@ interface Round {
   /** The side whose disks the kernel happens to write just before. */
   readonly synced?: 'from' | 'to';
   /** What a client does with `$file` before the move is settled. */
-  readonly client?: 'reads' | 'replaces';
+  readonly client?: 'reads' | 'replaces' | 'changes both';
 }
 
 const all = [1, 2, 3];
@@ -52,6 +52,7 @@ const usualRounds: readonly Round[] = [
   { phase: 'after', cut: all, synced: 'from', client: 'reads' },
   { phase: 'after', cut: all, synced: 'to' },
   { phase: 'after', cut: [2], synced: 'from' },
+  { phase: 'after', cut: all, synced: 'to', client: 'changes both' },
 ];
 const furtherRounds: readonly Round[] = [
   { phase: 'after', cut: [] },
@@ -63,6 +64,12 @@ const furtherRounds: readonly Round[] = [
   { phase: 'after', cut: all, synced: 'from', client: 'replaces' },
 ];
 const rounds = [...usualRounds, ...(wantsAllCases() ? furtherRounds : [])];
+
+const actions = {
+  reads: 'ls -l $file || true',
+  replaces: 'ls $file || true; echo new >$file.new; mv $file.new $file; sync $file',
+  'changes both': 'echo more >>$file; sync $file',
+};
 
 const describeFile = (path: string): string =>
   `stat -c '%s %a %u:%g %i %h %y' ${path}; sha256sum <${path}; getfattr -d -e hex -m '^(user|system|security)' ${path} | tail -n +2`;
@@ -156,11 +163,15 @@ for (const distribution of triedDistributions())
         if (round.client !== undefined) {
           await on(all, '/usr/lib/mortar/bin/node /usr/lib/mortar/privileged.mjs unfence');
           await untilAllUp();
-          const action =
-            round.client === 'reads'
-              ? 'ls -l $file || true'
-              : 'ls $file || true; echo new >$file.new; mv $file.new $file; sync $file';
+          const action = actions[round.client];
           await inAll((volume) => `remount; file=${pathOf(volume)}; ${action}`);
+          // As a client would that still knows the old copy.
+          if (round.client === 'changes both')
+            for (const volume of volumes)
+              await on(
+                volume.from,
+                `setfattr -n user.colour -v blue ${brickOf(volume, 'from')}/${pathOf(volume)} || true`,
+              );
           await on(all, 'rm /etc/mortar/hold');
           await on(all, 'systemctl start mortar-privileged');
         }
@@ -171,6 +182,7 @@ for (const distribution of triedDistributions())
           240_000,
         );
 
+        let keptCopies = 0;
         for (const [at, volume] of volumes.entries()) {
           const path = pathOf(volume);
           const names = (await sh(volume, `remount; find ${directory} -type f`)).trim().split('\n');
@@ -184,6 +196,15 @@ for (const distribution of triedDistributions())
             ),
           );
           await expectIntact(async () => {
+            if (round.client === 'changes both') {
+              expect(await sh(volume, `tail -c 5 /mnt/${volume.name}/${path}`)).toBe('more\n');
+              if (kept === undefined) return;
+              keptCopies += 1;
+              await sh(volume, `cd /mnt/${volume.name}; cmp -n 12M ${path} ${kept}`);
+              const described = `stat -c '%s %a %u:%g' ${kept}; getfattr --only-values -n user.colour ${kept}`;
+              expect(await sh(volume, `remount; ${described}`)).toBe('12582912 750 7:8\nblue');
+              return;
+            }
             if (round.client === 'replaces') {
               expect(await sh(volume, `cat /mnt/${volume.name}/${path}`)).toBe('new\n');
               if (kept !== undefined)
@@ -199,6 +220,8 @@ for (const distribution of triedDistributions())
           if (kept !== undefined)
             await expect.poll(() => doubtfulIn(mortar, volume), { timeout: 90_000 }).toContain(path);
         }
+        // The old copy is gone where its disk has happened to write the deletion.
+        if (round.client === 'changes both') expect(keptCopies).toBeGreaterThan(0);
         const doubts = await on(
           all,
           `grep -rhs ${directory}/ /var/lib/mortar/privileged/doubtful-files || true`,

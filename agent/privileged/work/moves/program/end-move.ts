@@ -1,7 +1,9 @@
 // The two ends of a move, which leave one live copy of its file. Each may be killed at any line and run again, and does nothing if
 // GlusterFS has come to that end itself.
 import { chmod, link, rm, truncate } from 'node:fs/promises';
+import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { present } from '../../../../../shared/lib/assert.ts';
 import { MortarError } from '../../../../../shared/lib/errors.ts';
 import { inOctal } from '../../../../../shared/lib/path-text.ts';
 import { dayMs } from '../../../../../shared/lib/time.ts';
@@ -9,7 +11,10 @@ import { nameBeside } from '../../../../../shared/model/plan/saved-names.ts';
 import { keptSuffix } from '../../../../../shared/model/report/moves.ts';
 import { attribute, clientAttributes, moveBits } from '../../../brick/attributes.ts';
 import { placeOf, withExisting, withPlace } from '../../../brick/entries/open-entry.ts';
+import { textOf } from '../../../brick/entry.ts';
+import { asDigits } from '../../../brick/handles.ts';
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
+import { pathOfDirectory } from '../../../brick/tree.ts';
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import { linkMode } from './file-state.ts';
 import { type Copies, isLive } from './judge-copies.ts';
@@ -98,18 +103,21 @@ export async function promoteCopy(
   return mayName && isTaken;
 }
 
-function besideOf(record: MoveRecord): string {
-  return nameBeside(placeIn(record), keptSuffix + record.gfid.slice(0, 8));
+function besideOf(record: MoveRecord, place = placeIn(record)): string {
+  return nameBeside(place, keptSuffix + record.gfid.slice(0, 8));
 }
 
 /** Both copies have one gfid, so the old one must become a new file. */
 export async function copyBeside(record: MoveRecord, work: MoveWork): Promise<void> {
   await unmark(record, work);
   const root = await work.rootOf(work.graph.distribute);
+  // No file can be created below `.gfid`.
+  const directory = present(pathOfDirectory(work.brick, asDigits(record.parent)), 'the directory of a move');
+  const path = besideOf(record, posix.join(textOf(directory), record.name));
   const script =
     'to=$(printf "$2"); cp -LT --remove-destination --preserve=mode,ownership,timestamps "$1" "$to" && sync "$to"';
   await withMounted(record.source, { gfid: record.gfid }, work, ({ pinned, attributes }) =>
-    withPlace(root, besideOf(record), async (place) => {
+    withPlace(root, path, async (place) => {
       const args = ['-c', script, 'sh', pinned, inOctal(place)];
       const { code, stderr } = await work.runCommand({
         file: 'sh',
@@ -119,7 +127,7 @@ export async function copyBeside(record: MoveRecord, work: MoveWork): Promise<vo
       });
       if (code !== 0)
         throw new MortarError('command-failed', `cannot keep both copies of /${record.path}: ${stderr}`);
-      await withExisting(root, besideOf(record), async ({ descriptor }) => {
+      await withExisting(root, path, async ({ descriptor }) => {
         for (const [name, value] of Object.entries(clientAttributes(attributes)))
           setAttribute(descriptor, name, value);
       });
