@@ -79,9 +79,16 @@ export async function withMoveWork<T>(task: MoveTask, use: (work: MoveWork) => P
     const rootOf = (part: string) => mounted.getOrInsertComputed(part, mount).root;
     const pidOf = async (part: string) => Number(await readFile(join(await rootOf(part), '../pid'), 'utf8'));
     return await use({ ...edges, graph, own, bricksOf, rootOf, pidOf, unmount });
+  } catch (error) {
+    throw firstError(error);
   } finally {
     await Promise.all(mounted.keys().toArray().map(unmount));
   }
+}
+
+/** A brick that is gone also fails the closing of its files, which hides the error before. */
+export function firstError(error: unknown): unknown {
+  return error instanceof SuppressedError ? firstError(error.suppressed) : error;
 }
 
 async function openStamp({ client }: GraphBrick, { rootOf }: MoveWork): Promise<FileHandle> {

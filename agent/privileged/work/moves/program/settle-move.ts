@@ -10,7 +10,14 @@ import { copyBeside, promoteCopy, removeName, undoMove } from './end-move.ts';
 import { type FileState, lacksData, readContent } from './file-state.ts';
 import { isLive, judgeCopies, judgePin } from './judge-copies.ts';
 import { onEach, statesOn } from './move-copies.ts';
-import { type MoveTask, type MoveWork, syncBricks, withDestination, withMoveWork } from './move-mounts.ts';
+import {
+  firstError,
+  type MoveTask,
+  type MoveWork,
+  syncBricks,
+  withDestination,
+  withMoveWork,
+} from './move-mounts.ts';
 import { dropRecord, type MoveRecord, placeIn, readRecord } from './move-record.ts';
 
 /** What the watcher of the move knows. */
@@ -33,7 +40,7 @@ export function settleMoves(task: MoveTask): Promise<unknown> {
     const record = await readRecord(work.own, work);
     if (record === null) return null;
     return withDestination(subvolume, work, () => settleLeft(subvolume, work)).catch((error: unknown) => {
-      throw new MortarError('command-failed', `/${record.path}: ${describeError(error)}`);
+      throw new MortarError('command-failed', `/${record.path}: ${describeError(firstError(error))}`);
     });
   });
 }
