@@ -120,7 +120,9 @@ for (const distribution of distributions) {
         files: string,
       ) => `mkdir -p /mnt/appends; mount -t glusterfs ${first.name}:/logs /mnt/appends
         systemd-run --unit appender --working-directory /mnt/appends sh -c 'for n in $$(seq 900); do
-          for file in ${files}; do echo $$n >>$$file; done; sleep 1; done'`;
+          for file in ${files}; do line="$$file $$(date +%s%N)"
+            echo $$line | dd of=$$file oflag=append conv=notrunc,fsync status=none && echo $$line >>/var/lib/appended
+          done; sleep 1; done'`;
       await first.sh(appender('hot[1-4]'));
       await second.sh(appender('hot[5-8]'));
       await first.fillFilesystem(slot, 0).catch(() => first.fillFilesystem(slot, 64 * 1024));
@@ -139,6 +141,7 @@ for (const distribution of distributions) {
       await mortar.until('more files to move', async () => (await moved()) > atPause);
       await second.powerCut();
       await second.boot();
+      await mortar.until('the appender', () => second.sh(appender('hot[5-8]')).then(() => true));
       // Without copies, only an operator can end the finding.
       await mortar.until(
         'the crash to be accepted',
@@ -150,14 +153,20 @@ for (const distribution of distributions) {
         planLimitMs,
       );
 
-      await first.sh('systemctl stop appender');
-      const lines = `for file in hot*; do tr -d '\\0' <$file | awk '$1 <= last { print "repeated" } { last = $1 } END { if (NR < 30) print "short" }'; done`;
+      const appended = await Promise.all(
+        [first, second].map((server) => server.sh('systemctl stop appender; cat /var/lib/appended')),
+      );
       await expectIntact(async () =>
         expect(
           await first.sh(`umount -l ${mountPoint}; mount -t glusterfs ${first.name}:/logs ${mountPoint}; cd ${mountPoint}
-            sha256sum --quiet -c ~/logs.sums; ls -A | wc -l; ${lines}`),
+            sha256sum --quiet -c ~/logs.sums; ls -A | wc -l`),
         ).toBe('64\n'),
       );
+      const lines = (await first.sh(`cat ${mountPoint}/hot* | tr -d '\\0'`)).trim().split('\n');
+      await expectIntact(() => {
+        expect(lines).toEqual([...new Set(lines)]);
+        expect(lines).toEqual(expect.arrayContaining(appended.join('').trim().split('\n')));
+      });
       expect(await first.sh(`find ${slot}/logs-* -maxdepth 1 -name 'hot*' ! -perm 1000 | wc -l`)).toBe('8\n');
       expect((await freePercents('logs'))[0]).toBeGreaterThan(20);
       expect((await mortar.get('/v1/findings?code=files-doubtful')).items).toEqual([]);
