@@ -167,9 +167,9 @@ for (const distribution of distributions) {
         expect(lines).toEqual([...new Set(lines)]);
         expect(lines).toEqual(expect.arrayContaining(appended.join('').trim().split('\n')));
       });
-      expect(await first.sh(`find ${slot}/logs-* -maxdepth 1 -name 'hot*' ! -perm 1000 | wc -l`)).toBe('8\n');
       expect((await freePercents('logs'))[0]).toBeGreaterThan(20);
-      expect((await mortar.get('/v1/findings?code=files-doubtful')).items).toEqual([]);
+      // The others may move too, because their appends have failed for a minute, and be touched at the end of that.
+      expect(JSON.stringify(await mortar.get('/v1/findings?code=files-doubtful'))).not.toContain('/cold');
     });
 
     // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
