@@ -91,7 +91,7 @@ export const mutations: readonly Mutation[] = [
     find: "outcomeDone: 'starts'",
     replace: "outcomeDone: 'finishes'",
     laws: ['7'],
-    foundBy: { seed: 1, focus: 'rebalances' },
+    foundBy: { seed: 1, focus: 'rearranging' },
   },
   {
     name: 'a line in fstab keeps no disk from being formatted',
