@@ -5,7 +5,6 @@ export type ShownFigure = readonly [label: string, bench: string, what: string];
 
 export const shownFigures: readonly ShownFigure[] = [
   ['from a crossed threshold to new space', 'growth', 'from the crossed threshold to the new space in df'],
-  ['relief by a rebalance', 'balance', 'below the threshold'],
   [
     'takeover by a standby',
     'failover',
