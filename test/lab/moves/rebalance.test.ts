@@ -105,6 +105,9 @@ for (const distribution of distributions) {
       await volume.verify();
     });
 
+    // The remaining cases are slow, so only a full run tries both GlusterFS versions.
+    if (!triedDistributions().includes(distribution)) return;
+
     test('is relieved from a disk without a free block, through a pause and a power cut', async () => {
       const [first, second] = [mortar.lab.server(1), mortar.lab.server(2)] as const;
       const slot = '/bricks/b4';
@@ -171,9 +174,6 @@ for (const distribution of distributions) {
       // The others may move too, because their appends have failed for a minute, and be touched at the end of that.
       expect(JSON.stringify(await mortar.get('/v1/findings?code=files-doubtful'))).not.toContain('/cold');
     });
-
-    // The remaining cases are about when Mortar starts a plan, so one GlusterFS version is enough.
-    if (!triedDistributions().includes(distribution)) return;
 
     test('is balanced without a request with balance.mode=auto', async () => {
       const volume = await makeUneven('auto', '/bricks/b2');
