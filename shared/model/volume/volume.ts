@@ -126,6 +126,8 @@ export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
 }
 
 export const lookupOption = 'cluster.lookup-optimize';
+/** While Mortar empties a subvolume, it has the first brick of that as HOST:PATH. */
+export const leavingOption = 'user.mortar-leaving';
 
 export function isSharded(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.shard', false);
