@@ -1,11 +1,13 @@
 // Reads the state of this server's glusterd, its peers and its volumes. Most of it comes from get-state. glusterd's store adds data that no
 // lock-free command returns: the server of each brick, and the generation and checksum of each volume.
+
 import type { TProperties, TSchema } from 'typebox';
 import type { Validator } from 'typebox/compile';
 import { errorCodeOf, MortarError } from '../../../shared/lib/errors.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import { Compile } from '../../../shared/model/compile.ts';
 import { Gluster, mostEntries, Peer } from '../../../shared/model/report/gluster.ts';
+import { markedBricks } from '../../../shared/model/volume/leaving-mark.ts';
 import { Volume, type VolumeKind } from '../../../shared/model/volume/volume.ts';
 import { wait } from '../../../shared/runtime/clock.ts';
 import type { GlusterCli } from '../gluster/gluster-cli.ts';
@@ -159,6 +161,7 @@ function volumeIn(volume: StateVolume, stored: StoredVolume | undefined, why: st
   if (stored === undefined) {
     throw new MortarError('bad-output', why ?? "glusterd's store does not have it");
   }
+  const marked = markedBricks(volume);
   return {
     id: volume.id,
     name: volume.name,
@@ -173,8 +176,8 @@ function volumeIn(volume: StateVolume, stored: StoredVolume | undefined, why: st
       const known = findBrick(brick, stored);
       if (known === undefined)
         throw new MortarError('bad-output', `glusterd's store does not have its brick ${host}:${path}`);
-      const { peer, isLeaving } = known;
-      return { host: host.toLowerCase(), path, peer, isArbiter, isLeaving };
+      const isLeaving = known.isLeaving || marked.includes(brick);
+      return { host: host.toLowerCase(), path, peer: known.peer, isArbiter, isLeaving };
     }),
     unsupported: stored.unsupported,
     options: volume.options,

@@ -49,12 +49,15 @@ export const PlanRequestBody = Strict({
     ] as const,
     {
       description:
-        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `change-access` requires one of `allow`, `addedClients` and `removedClients`; `delete-volume` requires `confirm` and the role admin',
+        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume` and `moveBusy`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `change-access` requires one of `allow`, `addedClients` and `removedClients`; `delete-volume` requires `confirm` and the role admin',
     },
   ),
   brick: Type.Optional(BrickName),
   onto: Type.Optional(Strict({ server: ServerName, slot: Type.Optional(AbsolutePath) })),
   subvolume: Type.Optional(Type.Integer({ minimum: 0, description: 'Index of a subvolume, from 0' })),
+  moveBusy: Type.Optional(
+    Type.Boolean({ description: 'Also move files that are being written, which can repeat or lose writes' }),
+  ),
   layoutOnly: Type.Optional(
     Type.Boolean({ description: 'Fix the layout of directories without moving files' }),
   ),
@@ -108,8 +111,13 @@ export function planRequestIn(
       refuse(goal, fields);
       return { kind: goal, volume };
     case 'shrink':
-      refuse(goal, { ...fields, subvolume: undefined });
-      return { kind: goal, volume, subvolume: subvolume ?? null };
+      refuse(goal, { ...fields, subvolume: undefined, moveBusy: undefined });
+      return {
+        kind: goal,
+        volume,
+        subvolume: subvolume ?? null,
+        ...(fields.moveBusy && { takesBusy: true }),
+      };
     case 'rebalance':
       refuse(goal, { ...fields, layoutOnly: undefined, throttle: undefined });
       if (layoutOnly === true && throttle !== undefined)

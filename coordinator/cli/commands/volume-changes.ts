@@ -11,6 +11,7 @@ import { planCommand, showPreview } from './preview.ts';
 interface Options {
   readonly onto?: string;
   readonly subvolume?: string;
+  readonly moveBusy?: true;
   readonly layoutOnly?: true;
   readonly throttle?: (typeof throttles)[number];
   readonly from?: string;
@@ -30,9 +31,14 @@ export function addVolumeChangeCommands(program: MortarCommand): void {
 
   planCommand(program, 'shrink <volume>', 'Plan the removal of a subvolume from a volume')
     .option('--subvolume <number>', 'Number of the subvolume (default: the emptiest)')
+    .option('--move-busy', 'Also move files that are being written, at their risk')
     .action(async (volume: string, options: Options, command: MortarCommand) => {
       const subvolume = options.subvolume === undefined ? undefined : indexIn(options.subvolume);
-      await showPreview(command, plansPath(volume), { goal: 'shrink', subvolume });
+      await showPreview(command, plansPath(volume), {
+        goal: 'shrink',
+        subvolume,
+        moveBusy: options.moveBusy,
+      });
     });
 
   const speed = new Option('--throttle <speed>', 'Speed (default: longWork.throttle of the policy)');

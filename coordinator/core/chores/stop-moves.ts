@@ -15,7 +15,9 @@ export function dueStops(state: State, cluster: Cluster, chores: Chores): StepOf
       (record) =>
         record.status === 'running' &&
         whyPaused(state, record) === null &&
-        record.plan.steps.some((step) => step.kind === 'rebalance' && moveIdOf(record.plan, step) === id),
+        record.plan.steps.some(
+          (step, at) => step.kind === 'rebalance' && moveIdOf(record.plan, step, record.steps[at]) === id,
+        ),
     );
   return membersAmong(cluster.servers).flatMap(({ name: server, gluster }) =>
     (gluster.moves ?? [])

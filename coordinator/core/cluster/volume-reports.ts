@@ -37,10 +37,10 @@ export function freshReportsOf<Server extends Pick<ClusterServer, 'isFresh' | 'g
 
 /** Whether the reporting server works on a task of GlusterFS for the volume, or moves its files itself. */
 export function isRebalancing({ server, volume }: VolumeReport<Pick<ClusterServer, 'gluster'>>): boolean {
-  return isTaskActive(volume.rebalance.status) || movesFiles(server, volume);
+  return isTaskActive(volume.rebalance.status) || isMovingFiles(server, volume.id);
 }
 
-export function movesFiles({ gluster }: Pick<ClusterServer, 'gluster'>, { id }: Volume): boolean {
+export function isMovingFiles({ gluster }: Pick<ClusterServer, 'gluster'>, id: VolumeId): boolean {
   return gluster?.moves?.some(({ volumeId, status }) => volumeId === id && status === 'running') ?? false;
 }
 

@@ -6,26 +6,19 @@ import type { Order } from '../../../shared/model/plan/order.ts';
 import { type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
 import { isOfSession, type Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { whyHalfMoved } from '../hazards/files-half-moved.ts';
-import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
-import { policyOf } from '../plans/policy-of.ts';
 import { nextTransition, whilePaused } from './advance-step.ts';
 import { whyAfterOthers } from './concurrent-plans.ts';
-import { countedMoves } from './files-moved.ts';
 import { noteHealProgress } from './heal-progress.ts';
 import { mayRunUntil, progressNow } from './latest-possible-end.ts';
-import { whyCheckLimitReached, withChecksRedone } from './outdated-checks.ts';
+import { whyCheckLimitReached, withChecksRedone, withEmptyingRedone } from './outdated-checks.ts';
 import { orderNextDirectories, withDirectoryOutcomes } from './parallel-directories.ts';
 import { whyPaused } from './pause-plan.ts';
 import { whyAwaitsUpgrade } from './release-hold.ts';
 import { withTimeout } from './retry-and-timeout.ts';
-import { noteVerification, whyRemovalPauses } from './rules/census-rules.ts';
 import { moveOf } from './rules/move-rules.ts';
 import { stepAsOrdered } from './step-as-ordered.ts';
 import { awaitingRetry, giveOrder, withRedone, withStep } from './step-progress.ts';
-import type { Transition } from './step-rule.ts';
 import { beginStop, stepsToStop, waitForNews, withFailedStop, withQuiet } from './stop-plan.ts';
 import { taskOn } from './volume-task.ts';
 
@@ -66,34 +59,29 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
     const progress = progressNow(stored, state, now);
     const step = stepAsOrdered(planned, progress, record, state, cluster);
     const hold = paused ?? whyAwaitsUpgrade(cluster, record, index) ?? whyAfterOthers(state, record, index);
-    const isLimitLowered = hasLoweredLimit(current);
     const next =
       waitForNews(state, cluster, current, { step, progress }) ??
-      nextTransition({ state, cluster, step, progress, now, isLimitLowered, ...ofPlan });
+      nextTransition({ state, cluster, step, progress, now, ...ofPlan });
     const { transition, stalled } =
       hold === null
-        ? withTimeout(failInEmergency(state, cluster, step, progress) ?? next, { state, progress, now })
+        ? withTimeout(next, { state, progress, now })
         : { transition: whilePaused(next, hold), stalled: null };
     if (stalled !== (progress.stalled ?? null)) current = withStep(current, index, { stalled });
     current = withStep(current, index, noteHealProgress(step, cluster, progress, state.steadySince));
-    current = withStep(current, index, noteVerification(step, cluster, progress));
     switch (transition.kind) {
       case 'done': {
-        const pause = whyRemovalPauses(current, index, cluster);
-        // The end of an earlier pause is no consent.
-        if (pause !== null && record.status === 'paused')
-          return { record: current, orders: [], wakeAt: null };
         current = withStep(current, index, {
           status: 'done',
           endedAt: now,
           retryAt: null,
           message: transition.message,
-          ...movedBy(step, cluster),
+          ...movedBy(step, cluster, progress),
         });
-        if (pause === null) continue;
-        return { record: { ...current, status: 'paused', message: pause }, orders: [], wakeAt: null };
+        continue;
       }
       case 'fail': {
+        const again = withEmptyingRedone(state, current, index);
+        if (again !== null) return advanceInSequence(state, cluster, again, now);
         const { sentence } = transition;
         const failed = withFailure(current, index, sentence, now);
         // New bricks are complete without the other cluster. A finding names the servers that its session lacks.
@@ -106,7 +94,7 @@ function advanceInSequence(state: State, cluster: Cluster, record: PlanRecord, n
         continue;
       }
       case 'order': {
-        const redone = withChecksRedone(state, current, index, now);
+        const redone = withChecksRedone(state, cluster, current, index, now);
         if (redone !== null) {
           // A check removes the marks that a running add-brick has just written.
           const openUntil = stored.status === 'ordered' ? mayRunUntil(state, [stored], now) : null;
@@ -155,11 +143,10 @@ function begunTask(step: Step, cluster: Cluster): Partial<StepProgress> {
   return { hasBegun: true, ...('taskIdBefore' in step && { taskId: taskOn(step, cluster) }) };
 }
 
-/** The bytes that a finished move of files has moved. The servers lose this figure when the volume's next task starts. */
-function movedBy(step: Step, cluster: Cluster): { movedBytes?: number } {
-  const moved = step.kind === 'rebalance' ? moveOf(step, cluster) : null;
-  const bytes = step.kind === 'remove-brick-start' ? countedMoves(step, cluster).bytes : moved?.bytes;
-  return bytes == null ? {} : { movedBytes: bytes };
+/** The bytes that all rounds of a finished move have moved. Its server loses this figure at the next one. */
+function movedBy(step: Step, cluster: Cluster, { movedBytes = 0 }: StepProgress): { movedBytes?: number } {
+  const move = step.kind === 'rebalance' ? moveOf(step, cluster) : undefined;
+  return move === undefined ? {} : { movedBytes: movedBytes + move.bytes };
 }
 
 /** Fails the plan after stopping what it has begun, as far as possible, and after the end of any order in flight. */
@@ -176,25 +163,4 @@ function stopAfterFailure(state: State, record: PlanRecord, sentence: string, no
 function end(state: State, record: PlanRecord, ended: PlanRecord, now: number): Advance {
   const wakeAt = mayRunUntil(state, record.steps, now);
   return { record: wakeAt === null ? { ...ended, endedAt: now } : record, orders: [], wakeAt };
-}
-
-/**
- * Ends a removal that cannot restart because of half-moved files, if its volume must grow: no bricks are added while its plan is in progress.
- * The failure of `step`, whose plan is not on hold; null if it may wait.
- */
-function failInEmergency(
-  state: State,
-  cluster: Cluster,
-  step: Step,
-  { status, failedTasks = 0, retryAt }: StepProgress,
-): Transition | null {
-  const isRestartDue = status === 'waiting' && failedTasks > 0 && cluster.now >= (retryAt ?? 0);
-  if (!isRestartDue || step.kind !== 'remove-brick-start' || !state.emergencySince.has(step.volume))
-    return null;
-  const volume = volumeById(cluster, step.volumeId);
-  if (volume === undefined || policyOf(state, step.volume).mode === 'off') return null;
-  const why = whyHalfMoved(volume);
-  return why === null
-    ? null
-    : { kind: 'fail', sentence: `given up because ${step.volume} needs space now; ${why}` };
 }

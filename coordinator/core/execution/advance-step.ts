@@ -3,7 +3,6 @@
 
 import { atTime } from '../../../shared/lib/time.ts';
 import { isDoneWithoutVolume, type Step, type StepKind } from '../../../shared/model/plan/step.ts';
-import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { freshReportMs } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
@@ -24,7 +23,7 @@ import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { ticketOf } from './step-progress.ts';
 import { failed, type StepObservation, type Transition } from './step-rule.ts';
-import { ruleOf, waitsForWindow } from './step-rules.ts';
+import { ruleOf } from './step-rules.ts';
 
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(
@@ -48,8 +47,7 @@ function transitionOf<K extends StepKind>(seen: ObservedStep<K>): Transition {
   if (progress.status === 'ordered') {
     const next = afterOrder(seen);
     if (next.kind === 'again') return beforeOrder(seen);
-    if (next.kind !== 'order' || step.kind !== 'rebalance') return next;
-    // Its moves may have been stopped for days.
+    if (next.kind !== 'order' || !seen.rule.resumesWork) return next;
     const [why] = assessSteps([step], { state, cluster, isOrdering: true }).refusals();
     return why === undefined ? next : { kind: 'wait', message: `waiting: ${why}`, until: null };
   }
@@ -148,14 +146,11 @@ function whyNotOrdered<K extends StepKind>({
  * are useless until the layout includes them.
  */
 function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
-  const { state, step, now, isLimitLowered, plan } = seen;
-  if (isLimitLowered || !waitsForWindow(step) || !('volume' in step)) return null;
+  const { state, rule, now, plan } = seen;
+  const step: Step = seen.step;
+  if (rule.window === undefined || !('volume' in step)) return null;
   const { volume } = step;
-  const policy = policyOf(state, volume);
-  const isOfRebalance =
-    step.kind === 'rebalance' || (plan?.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly);
-  const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
-  const until = windowOpensAt(state, volume, window, now);
+  const until = windowOpensAt(state, volume, rule.window(seen.step, policyOf(state, volume), plan), now);
   if (until === null) return null;
   const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;
   return { kind: 'wait', message, until };

@@ -3,8 +3,7 @@
 // obstacle to end, holds back no plans of other volumes.
 //
 // A retirement moves the bricks of many volumes one after the other, so it does not hold back the expansion of its own volumes either: it
-// waits for that before it changes the volume again. Only a volume whose cluster.min-free-disk it has lowered, or whose files it
-// has listed, has to wait for it.
+// waits for that before it changes the volume again. Only a volume with a subvolume that it has marked as leaving has to wait for it.
 
 import { minuteMs } from '../../../shared/lib/time.ts';
 import { concerns, volumeOf } from '../../../shared/model/plan/goal.ts';
@@ -14,13 +13,11 @@ import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
 import type { PoolQuestion } from '../gates/pool-gates.ts';
-import { hasLoweredLimit } from '../plans/free-disk-limit.ts';
 import { runningPlans } from '../plans/stored-plans.ts';
-import { openCensusOf } from '../plans/verified-moves.ts';
 import { whyPortsClosed } from '../reach/port-gate.ts';
 import { mayRunUntil } from './latest-possible-end.ts';
 import { whyAwaitsUpgrade } from './release-hold.ts';
-import { ruleOf, waitsForWindow } from './step-rules.ts';
+import { ruleOf } from './step-rules.ts';
 
 /** A plan that cannot order its next step keeps its turn for this long, because most obstacles end with the next report. */
 const keepsTurnMs = minuteMs;
@@ -44,9 +41,7 @@ export function ongoing(
     if (volume === null) return isRetirement(record);
     const { id } = volume.volume;
     if (!isRetirement(record)) return concerns(record.plan.goal, id);
-    return isForSpace
-      ? hasLoweredLimit(record, id) || openCensusOf(record, id) !== null
-      : hasWorkOn(record, id);
+    return isForSpace ? isRemovingFrom(record, id) : hasWorkOn(record, id);
   };
   return { running: runningPlans(state).filter(isInTheWay), intent: state.intent };
 }
@@ -66,16 +61,15 @@ export function isChangingPool(state: State, cluster: Cluster, record: PlanRecor
   const step = stepsOf(record)[at];
   const progress = steps[at];
   if (step === undefined || progress === undefined) return !onlyAwaitsEnd(record);
-  // The work on the directories, and a census, can take hours.
+  // The work on the directories can take hours.
   if (step.kind === 'add-brick' && ruleOf(step).observe(step, cluster, progress).kind === 'running')
     return false;
-  if (step.kind === 'verify-files' && progress.verification === undefined) return false;
   // Half-added bricks stay until an operator has repaired them.
   const isHalfAdded = step.kind === 'add-brick' && whyHalfAdded(cluster.servers, step.volumeId) !== null;
   if (progress.status === 'ordered' && !isHalfAdded) return ruleOf(step).outcomeDone !== 'starts';
   if (isHeldUp(progress, cluster.now)) return false;
   const awaited = ruleOf(step).awaitsOperator?.(step, cluster, progress) ?? whyPortsClosed(step, cluster);
-  return awaited === null && !waitsForWindow(step) && whyAfterOthers(state, record, at) === null;
+  return awaited === null && ruleOf(step).window === undefined && whyAfterOthers(state, record, at) === null;
 }
 
 /** A stop can wait half an hour for an offline server, and minutes for a lock. */
@@ -123,8 +117,17 @@ export function whyAfterOthers(state: State, record: PlanRecord, index: number):
 
 /** The step at `index`, or the task that it prepares: they begin together. */
 function changeAt(steps: readonly Step[], index: number): Step | undefined {
-  const next = steps.slice(index).find((step) => !isSetting(step) && step.kind !== 'record-files');
+  const next = steps.slice(index).find((step) => !isSetting(step));
   return next?.kind === 'remove-brick-start' || next?.kind === 'fix-layout' ? next : steps[index];
+}
+
+function isRemovingFrom({ plan, steps }: PlanRecord, volumeId: string): boolean {
+  const last = plan.steps.findLast(
+    ({ kind }, at) =>
+      (kind === 'remove-brick-start' && (steps[at]?.attempts ?? 0) > 0) ||
+      (kind === 'remove-brick-commit' && steps[at]?.status === 'done'),
+  );
+  return last?.kind === 'remove-brick-start' && last.volumeId === volumeId;
 }
 
 function hasWorkOn(record: PlanRecord, volumeId: string): boolean {

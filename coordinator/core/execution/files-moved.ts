@@ -2,7 +2,6 @@
 // takes a lock on all servers. Until then, the space that was freed on the subvolumes is the measure.
 
 import { sumKnown } from '../../../shared/lib/sum-known.ts';
-import { includesBrick } from '../../../shared/model/plan/brick-name.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { freshReportsOf } from '../cluster/volume-reports.ts';
@@ -33,10 +32,7 @@ export function filesMoved(
 ): WorkDone | null {
   const volume = volumeById(cluster, step.volumeId);
   if (volume === undefined) return null;
-  const isRemoval = step.kind === 'remove-brick-start';
-  const sources = volume.subvolumes.filter(
-    ({ bricks }) => !isRemoval || bricks.some(({ brick }) => includesBrick(step.bricks, brick)),
-  );
+  const sources = volume.subvolumes;
   const freed = sources.reduce(
     (sum, { index, heldBytes }) =>
       sum + (heldBytes === null ? 0 : Math.max(0, (heldBefore[index] ?? 0) - heldBytes)),
@@ -46,7 +42,7 @@ export function filesMoved(
   const isEarly = taskOn(step, cluster) === taskIdBefore;
   const counted = isEarly ? { files: 0, bytes: 0 } : countedMoves(step, cluster);
   const { files, bytes } = freed > (counted.bytes ?? 0) ? { files: null, bytes: Math.round(freed) } : counted;
-  const left = isRemoval ? sumOf(sources.map(({ heldBytes }) => heldBytes)) : null;
+  const left = null;
   const share = bytes === null || left === null || bytes + left === 0 ? null : bytes / (bytes + left);
   return { files, bytes, pending: null, share };
 }

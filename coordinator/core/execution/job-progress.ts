@@ -27,7 +27,7 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;
     if (progress?.status !== 'ordered' || startedAt === null) continue;
-    const done = ruleOf(step).workDone?.(withMoveId(step, record.plan), cluster, progress) ?? null;
+    const done = ruleOf(step).workDone?.(withMoveId(step, record.plan, progress), cluster, progress) ?? null;
     if (done === null) return null;
     const elapsedMs = Math.max(0, cluster.now - startedAt);
     const { bytes } = done;

@@ -14,8 +14,6 @@ export interface StepInput<K extends StepKind> {
   readonly progress: StepProgress;
   /** ms since 1970. */
   readonly now: number;
-  /** Whether the plan has lowered cluster.min-free-disk, which must not last until the next maintenance window. */
-  readonly isLimitLowered?: boolean;
   /** The plan of the step, if its checks are to be repeated. */
   readonly plan?: Plan;
   /** Whether a policy has started the plan. */

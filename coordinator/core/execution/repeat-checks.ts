@@ -3,12 +3,11 @@
 
 import { placeOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import { movesFiles, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { isArbiterAt } from '../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { checkCopies } from '../plans/checks/check-copies.ts';
-import { checkLimit } from '../plans/checks/check-move.ts';
 import { checkPlace, sharesFilesystem } from '../plans/checks/check-place.ts';
 import { checkRoot } from '../plans/checks/check-root.ts';
 import { checkSlot, type SlotContext } from '../plans/checks/check-slot.ts';
@@ -33,8 +32,7 @@ function checkStep(step: Step, plan: Plan, context: SlotContext): Violation[] {
   if (step.kind === 'add-brick') return checkAdded(step, context);
   if (step.kind === 'add-copies') return checkCopies(step, context);
   if (step.kind === 'replace-brick') return checkReplacing(step, plan, context);
-  // Other plans set the limit because it is declared.
-  return plan.steps.some(movesFiles) ? checkLimit([step], context.volume.volume) : [];
+  return [];
 }
 
 /** One full brick makes mkdir fail in the whole volume. A slot that has only crossed the threshold of the policy still helps. */

@@ -27,7 +27,7 @@ export function stepAsOrdered(
   cluster: Cluster,
 ): Step {
   if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
-  if (planned.kind === 'rebalance') return withMoveId(planned, record.plan);
+  if (planned.kind === 'rebalance') return withMoveId(planned, record.plan, progress);
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   if (planned.kind === 'free-waste') return withSpared(planned, cluster);
   const step = withAddedBricks(withReported(planned, progress, cluster), record, state, cluster);

@@ -7,7 +7,6 @@ import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.t
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { directoriesIn } from '../cluster/directory-jobs.ts';
-import { heldNow } from './files-moved.ts';
 import type { Transition } from './step-rule.ts';
 import { stepRules } from './step-rules.ts';
 
@@ -62,7 +61,6 @@ export function giveOrder(
     ...('taskIdBefore' in step ? { taskIdBefore: step.taskIdBefore } : {}),
     orderedAt: now,
     ...(attempts > 1 && step.kind === 'heal' && step.beginsAnew === true && { restartedAt: now }),
-    ...(attempts === 1 && step.kind === 'remove-brick-start' && { heldBefore: heldNow(step, cluster) }),
     ...(attempts === 1 && directoriesFor(step, cluster)),
     firstOrderedAt: before?.firstOrderedAt ?? now,
     ...(before?.hasBegun === true ? { hasBegun: false } : {}),

@@ -4,6 +4,8 @@ import type { VolumeId } from '../../../shared/model/names.ts';
 import type { RefusalCode } from '../../../shared/model/plan/order.ts';
 import type { Plan, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
+import type { MaintenanceWindow } from '../../../shared/model/policy/window.ts';
 import {
   type Cluster,
   type ClusterServer,
@@ -100,8 +102,10 @@ export interface StepRule<K extends StepKind> {
    * steps of the plan, which may leave nothing to stop. The stop step checks the state before it stops anything.
    */
   stop?(step: StepOf<K>, progress: StepProgress, done: readonly Step[], plan: Plan): Step | null;
-  /** Set for steps that load the whole volume for a long time: they begin only in the maintenance window. */
-  readonly startsInWindow?: true;
+  /** For steps that load the whole volume for a long time: the window in which they begin; null for any time. */
+  window?(step: StepOf<K>, policy: Policy, plan: Plan | undefined): MaintenanceWindow | null;
+  /** Set if a repeated order continues work that may have been stopped for days, so that hazards can refuse it. */
+  readonly resumesWork?: true;
   /** For long work: its progress; null if unknown. */
   workDone?(step: StepOf<K>, cluster: Cluster, progress: StepProgress): WorkDone | null;
 }

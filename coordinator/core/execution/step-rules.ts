@@ -1,7 +1,6 @@
 // The rule of each kind of step, and the only source of their progress. The compiler checks that the table is complete.
 
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
-import { lowersLimit } from '../plans/free-disk-limit.ts';
 import { addCopiesRule } from './rules/add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './rules/brick-rules.ts';
 import { recordFilesRule, verifyFilesRule } from './rules/census-rules.ts';
@@ -100,9 +99,4 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {
   return stepRules[kind] as StepRule<K>;
-}
-
-/** Whether the step waits for the maintenance window of its volume: it begins long work, or lowers the limit for such work. */
-export function waitsForWindow(step: Step): boolean {
-  return ruleOf(step).startsInWindow === true || lowersLimit(step);
 }

@@ -4,40 +4,23 @@
 import { present } from '../../../shared/lib/assert.ts';
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
-import { changelogOption } from '../../../shared/model/volume/changelog.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { changesSeenAt } from '../cluster/server-clock.ts';
 import type { State } from '../cluster/state.ts';
 import { listNames } from '../cluster/wording.ts';
-import { hasLoweredLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import { untouchedStep } from '../plans/propose-plan.ts';
-import { openCensusOf } from '../plans/verified-moves.ts';
 import { onThisClock } from './latest-possible-end.ts';
 import type { Transition } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
 
-/**
- * The steps that stop the unfinished work of `record` and restore the limit (free-disk-limit.ts) and the changelog; empty if there is
- * nothing to stop or restore.
- */
-export function stepsToStop(record: PlanRecord): Step[] {
-  const { plan, steps } = record;
+/** The steps that stop the unfinished work of `record`, the latest first: moves end before their subvolume loses its mark. */
+export function stepsToStop({ plan, steps }: PlanRecord): Step[] {
   const done = plan.steps.filter((_, index) => steps[index]?.status === 'done');
   const stops = plan.steps.flatMap((step, index) => {
     const progress = steps[index] ?? untouchedStep;
     return progress.attempts === 0 ? [] : (ruleOf(step).stop?.(step, progress, done, plan) ?? []);
   });
-  const census = openCensusOf(record);
-  const skips: Step[] = census === null ? [] : [{ ...census, kind: 'verify-files', isSkipped: true }];
-  return [...stops, ...stepsToRestore(record), ...skips];
-}
-
-/** A plan lowers the limit for one move at a time, and restores it before the next. */
-function stepsToRestore(record: PlanRecord): Step[] {
-  const { plan, steps } = record;
-  if (!hasLoweredLimit(record)) return [];
-  const next = plan.steps.find((step, index) => restoresLimit(step) && steps[index]?.status !== 'done');
-  return next === undefined ? [] : [next];
+  return stops.reverse();
 }
 
 /** How a plan that is being stopped will end, why, and since when it is being stopped (ms since 1970). */
@@ -60,8 +43,8 @@ export function beginStop(record: PlanRecord, steps: Step[], { ends, message, be
 /** The record of a plan that will fail because `step`, one of those that stop it, has failed. The others are still carried out. */
 export function withFailedStop(record: PlanRecord, step: Step, sentence: string): PlanRecord {
   const stop = present(record.stop, 'the steps that stop the plan');
-  const option = step.kind === 'set-option' ? step.option : step.kind === 'verify-files' && changelogOption;
-  const what = option ? `${option} could not be restored` : 'it could not be stopped';
+  const what =
+    step.kind === 'set-option' ? `${step.option} could not be restored` : 'it could not be stopped';
   return { ...record, message: `${record.message}; ${what}: ${sentence}`, stop: { ...stop, ends: 'failed' } };
 }
 

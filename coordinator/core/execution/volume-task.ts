@@ -1,4 +1,4 @@
-// The fix-layout or removal that a step has started, told apart from others by its ID.
+// The fix-layout that a step has started, told apart from others by its ID.
 import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
@@ -9,7 +9,7 @@ import { freshReportsOf, type VolumeReport } from '../cluster/volume-reports.ts'
 import { listServers } from './observe-change.ts';
 import { failed, type StepObservation, unknown } from './step-rule.ts';
 
-export type TaskStep = StepOf<'fix-layout' | 'remove-brick-start'>;
+export type TaskStep = StepOf<'fix-layout'>;
 
 /**
  * The ID of the task that was started on the step's server since its first order, which is the same on all servers. Null if there is none;

@@ -1,10 +1,11 @@
 // The gates of shrinking a volume, in addition to those of every change: the moved files must fit elsewhere.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
+import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
-import type { Spread } from '../hazards/hazard.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
@@ -56,7 +57,10 @@ export function whyNoRoom(
  * The space of `rest` after the files of `leaving` have moved there; null if it is unknown. Gluster distributes files by the size of the
  * subvolumes, not by their free space.
  */
-export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[]): Spread | null {
+function spreadOver(
+  leaving: readonly Subvolume[],
+  rest: readonly Room[],
+): Omit<Balance, 'expectedMs'> | null {
   if (leaving.some(({ heldBytes }) => heldBytes === null) || rest.some(({ sizeBytes }) => sizeBytes === null))
     return null;
   const movingBytes = leaving.reduce((sum, { heldBytes }) => sum + (heldBytes ?? 0), 0);
@@ -69,16 +73,11 @@ export function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[])
   return { movingBytes, subvolumes };
 }
 
-interface ShrinkOptions extends Partial<Pick<Question, 'level'>> {
-  /** The gates of the volume that are skipped. */
-  readonly except?: readonly GateName<'volume'>[];
-}
-
 /** The sentences of all closed gates for removing the subvolumes of `bricks` from the volume; empty if they may be removed. */
 export function closedShrinkGates(
   input: GateInput,
   bricks: readonly BrickName[],
-  { level = anyLevel, except }: ShrinkOptions,
+  level = anyLevel,
 ): string[] {
   const { subvolumes, volume } = input.volume;
   const never = whyUnsupported(volume);
@@ -93,5 +92,5 @@ export function closedShrinkGates(
     level,
   };
   const own = closedOf(gateTable.shrink, shrinkGates, question);
-  return [...new Set([...own, ...closedLayoutGates(input, except)])];
+  return [...new Set([...own, ...closedLayoutGates(input)])];
 }

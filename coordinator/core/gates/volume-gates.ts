@@ -2,7 +2,7 @@
 // operator sees all obstacles at once. Unknown state closes a gate. The sentences contain no ages or counters, which would make a waiting
 // volume look busy.
 
-import { placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
+import { type BrickName, includesBrick, placeOf, slotPathOf } from '../../../shared/model/plan/brick-name.ts';
 import { versionNumbers } from '../../../shared/model/report/gluster-version.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { isBlankDisk, isRootSlot } from '../../../shared/model/report/slot.ts';
@@ -39,6 +39,8 @@ export interface GateInput extends Pick<PoolQuestion, 'cluster' | 'running' | 'i
   readonly volume: ClusterVolume;
   /** Dead servers and bricks that are not checked because they do not prevent the change (replacement-gates.ts). */
   readonly givenUp?: IgnoredMembers;
+  /** The bricks that the asking plan has marked as leaving. */
+  readonly emptied?: readonly BrickName[];
 }
 
 /** The input with the remaining parts of the volume and its pool. */
@@ -157,7 +159,7 @@ export const volumeGates: Gates<GateName<'volume'>, GateQuestion> = {
     return null;
   },
 
-  'no-removal-open': ({ volume: { volume } }) => whyRemovalOpen(volume),
+  'no-removal-open': ({ volume: { volume }, emptied }) => whyRemovalOpen(volume, emptied),
 
   'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
@@ -288,9 +290,9 @@ function observed({ bricks }: GateQuestion): ClusterBrick[] {
 }
 
 /** The unfinished removal of bricks, in one sentence, or null. */
-export function whyRemovalOpen({ bricks }: Volume): string | null {
+export function whyRemovalOpen({ bricks }: Volume, except: readonly BrickName[] = []): string | null {
   // Gluster accepts an add-brick in this state, and the leaving bricks would never get new files again.
-  const leaving = bricks.filter(({ isLeaving }) => isLeaving === true);
+  const leaving = bricks.filter((brick) => brick.isLeaving && !includesBrick(except, brick));
   if (leaving.length === 0) return null;
   return `the removal of ${listed(leaving.map(brickSpec))} was started but neither committed nor stopped`;
 }

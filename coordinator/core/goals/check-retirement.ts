@@ -7,7 +7,7 @@ import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster, type ClusterVolume, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { checkDisks } from '../plans/checks/check-disks.ts';
 import {
-  checkRemovalOptions,
+  checkFindable,
   checkThrottle,
   withoutFinalChecks,
   withoutOptionOff,
@@ -43,7 +43,7 @@ export function checkRetirement(plan: PlanFor<'retire'>, cluster: Cluster, polic
     ...checkReplacedSpace(plan, `the volumes of ${goal.server}`, exchanges, volumes, cluster),
     ...checkDisks(plan, added, cluster),
     ...checkThrottle(plan, (volume) => policyOf(volume).longWork.throttle),
-    ...volumes.flatMap((volume) => checkRemovalOptions(plan, volume)),
+    ...volumes.flatMap(({ volume }) => checkFindable(plan.steps, volume)),
   ];
   /** By volume and filesystem: whether the new brick there is an arbiter. */
   const places = new Map<string, boolean>();

@@ -5,10 +5,10 @@ import { subvolumeSize } from '../../../shared/model/volume/volume.ts';
 import { brickSpec } from '../cluster/cluster.ts';
 import {
   areAllChecked,
-  checkRemovalOptions,
+  checkFindable,
   checkThrottle,
+  empties,
   withoutFinalChecks,
-  withoutLimitLowered,
   withoutOptionOff,
   withoutThrottle,
 } from '../plans/checks/check-move.ts';
@@ -24,7 +24,7 @@ export function checkShrink(
   { cluster, volume, policy }: VolumeInCluster,
 ): Violation[] {
   const { volumeId, bricks, volume: name } = plan.goal;
-  const [start, ...others] = withoutLimitLowered(withoutFinalChecks(withoutOptionOff(withoutThrottle(plan))));
+  const [start, move, ...others] = withoutFinalChecks(withoutOptionOff(withoutThrottle(plan)));
   const commit = others.at(-1);
   const wanted = bricks.map(brickSpec).join();
   const isWhole =
@@ -33,16 +33,17 @@ export function checkShrink(
     [start, commit].every(
       (step) => step.volumeId === volumeId && step.bricks.map(brickSpec).join() === wanted,
     ) &&
+    empties(move, bricks, volume, plan.goal.takesBusy) &&
     areAllChecked(others.slice(0, -1), bricks, volume);
   if (!isWhole) {
     return [
-      broken('form', 'a shrink begins a removal, looks through each of its bricks, and commits that removal'),
+      broken('form', 'a shrink marks a subvolume, empties it, searches each of its bricks, and removes it'),
     ];
   }
   const violations = [
     ...checkSteps(plan, cluster),
     ...checkThrottle(plan, () => policy.longWork.throttle),
-    ...checkRemovalOptions(plan, volume),
+    ...checkFindable(plan.steps, volume.volume),
     ...checkSpace(plan, name, volume.space, sizeWithout(bricks, volume)),
   ];
   const size = subvolumeSize(volume.volume);

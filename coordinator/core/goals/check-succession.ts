@@ -6,7 +6,7 @@ import { brickSpec, type ClusterVolume, type Subvolume } from '../cluster/cluste
 import { whyNoRoom } from '../gates/shrink-gates.ts';
 import { checkAllowed, checkHostNames } from '../plans/checks/check-allowed.ts';
 import { checkSets } from '../plans/checks/check-growth.ts';
-import { areAllChecked, setsLimit } from '../plans/checks/check-move.ts';
+import { areAllChecked, empties } from '../plans/checks/check-move.ts';
 import { mostHeld } from '../plans/checks/check-place.ts';
 import { checkSlot } from '../plans/checks/check-slot.ts';
 import { checkBrickCount } from '../plans/checks/check-steps.ts';
@@ -17,6 +17,7 @@ import type { MoveContext } from './check-replace-step.ts';
 interface Removal {
   readonly start: StepOf<'remove-brick-start'>;
   readonly commit: StepOf<'remove-brick-commit'>;
+  readonly move: Step | undefined;
   readonly looks: readonly Step[];
   /** The number of its steps. */
   readonly length: number;
@@ -37,22 +38,16 @@ export function wholeSuccession(steps: readonly Step[]): Succession | null {
 }
 
 /** The same for its part after the add-brick. */
-export function wholeRemoval([layout, ...steps]: readonly Step[]): Removal | null {
-  const isLowered = setsLimit(steps[0], '1%');
-  const [start, ...rest] = steps.slice(isLowered ? 1 : 0);
+export function wholeRemoval([layout, start, move, ...rest]: readonly Step[]): Removal | null {
   if (layout?.kind !== 'fix-layout' || start?.kind !== 'remove-brick-start') return null;
   const looks = rest.slice(0, start.bricks.length);
-  const [commit, restored] = rest.slice(start.bricks.length);
-  const limits = isLowered ? [steps[0], restored] : [];
+  const commit = rest[start.bricks.length];
   const isWhole =
     commit?.kind === 'remove-brick-commit' &&
-    [layout, commit, ...limits].every(
-      (step) => step !== undefined && 'volumeId' in step && step.volumeId === start.volumeId,
-    ) &&
-    (!isLowered || setsLimit(restored, '10%')) &&
+    [layout, commit].every(({ volumeId }) => volumeId === start.volumeId) &&
     looks.every(({ kind }) => kind === 'check-emptied') &&
     commit.bricks.map(brickSpec).join() === start.bricks.map(brickSpec).join();
-  return isWhole ? { start, commit, looks, length: 3 + looks.length + limits.length } : null;
+  return isWhole ? { start, move, commit, looks, length: 4 + looks.length } : null;
 }
 
 /** Violations by the removal of a subvolume whose successor is already in `volume`. */
@@ -97,7 +92,7 @@ export function checkSuccession(succession: Succession, context: MoveContext): V
 
 /** `added` is the number of bricks that join `volume` before the removal. */
 function checkRemoval(removal: Removal, volume: ClusterVolume, added: number): Violation[] {
-  const { start, commit, looks } = removal;
+  const { start, move, commit, looks } = removal;
   if (leavingSet(removal, volume) === undefined)
     return [broken(10, `the bricks that go are not one whole subvolume of ${volume.volume.name}`)];
   return [
@@ -107,6 +102,7 @@ function checkRemoval(removal: Removal, volume: ClusterVolume, added: number): V
       6,
       'the commit expects another number of bricks than the removal',
     ),
+    ...brokenIf(!empties(move, start.bricks, volume), 'form', 'the subvolume that goes is emptied before'),
     ...brokenIf(
       !areAllChecked(looks, start.bricks, volume),
       'form',

@@ -37,8 +37,7 @@ export function planSuccession(input: ReplacementInput): Replacement {
   const rest = restWith(volume, old, placement.added);
   const missing =
     set === undefined || old === undefined ? placement.missing : whyNoRoom(volume.volume.name, [old], rest);
-  const steps =
-    set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set, rest);
+  const steps = set === undefined || old === undefined || missing !== null ? null : stepsFor(input, old, set);
   const name = `subvolume ${found.index + 1} of ${volume.volume.name}`;
   const why = `${name} (${formatBytes(old?.heldBytes ?? 0)}) moves to a new subvolume, because it would have too few copies while a single brick is replaced`;
   return {
@@ -65,7 +64,7 @@ export function resumeSuccession(input: ReplacementInput, fresh: Replacement): M
   const rest = subvolumes.filter((one) => one !== old);
   const level = fresh.steps === null ? undefined : input.policy.level;
   if (rest.length === 0 || whyNoRoom(volume.name, [old], rest, level) !== null) return null;
-  const removal = removalSteps(old, rest, input, volume.bricks.length, server);
+  const removal = removalSteps(old, input, volume.bricks.length, server);
   // The earlier fix-layout may be incomplete, and a removal then leaves files behind.
   const steps = removal && withLayoutFirst(removal, volume, server);
   const why = `subvolume ${old.index + 1} of ${volume.name} is emptied and removed: ${earlier} has already added a subvolume for its files`;
@@ -120,12 +119,12 @@ function restWith({ subvolumes }: ClusterVolume, old: Subvolume | undefined, add
   return [...subvolumes.filter((one) => one !== old), { ...added, index: subvolumes.length, bricks: [] }];
 }
 
-function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet, rest: readonly Room[]): Step[] {
+function stepsFor(input: ReplacementInput, old: Subvolume, set: BrickSet): Step[] {
   const { volume } = input;
   const server = stayingServer(input);
   if (server === undefined) return [];
   const count = volume.volume.bricks.length + set.bricks.length;
-  const removal = removalSteps(old, rest, input, count, server);
+  const removal = removalSteps(old, input, count, server);
   if (removal === null) return [];
   return [...addSteps(input, set.bricks, server), ...withLayoutFirst(removal, volume.volume, server)];
 }

@@ -21,14 +21,14 @@ import { checkShrink } from './check-shrink.ts';
 import { checkOfVolume, gateInputOf, obstacleOfVolume, previewOfVolume } from './rule-parts.ts';
 
 export const shrinkGoal: GoalRule<'shrink'> = {
-  preview: previewOfVolume((context, { volume: name, subvolume }) => {
+  preview: previewOfVolume((context, { volume: name, subvolume, takesBusy }) => {
     const { state, volume } = context;
     const leaving = subvolume === null ? emptiest(volume) : volume.subvolumes[subvolume];
     if (leaving === undefined) {
       const all = counted(volume.subvolumes.length, 'subvolume');
       return { notFound: `${name} has no subvolume ${(subvolume ?? 0) + 1}, only ${all}` };
     }
-    const goal = goalOf(volume, leaving);
+    const goal = { ...goalOf(volume, leaving), ...(takesBusy && { takesBusy }) };
     const what = `subvolume ${leaving.index + 1} of ${name}`;
     const gates = gatesNow(context, goal.bricks);
     // No steps can empty the only subvolume.
@@ -54,10 +54,11 @@ function planShrink(context: VolumeContext, goal: GoalOf<'shrink'>, leaving: Sub
   const rest = subvolumes.filter((subvolume) => subvolume !== leaving);
   const after = spaceOf(rest);
   const server = serverFor(context.volume);
-  const steps = (server && removalSteps(leaving, rest, context, volume.bricks.length, server)) ?? [];
+  const steps = (server && removalSteps(leaving, context, volume.bricks.length, server, goal)) ?? [];
   return writePlan(context.state, context.cluster, goal, steps, {
     reasons: [
       `the files of subvolume ${leaving.index + 1} first move to ${counted(rest.length, 'other subvolume')}`,
+      ...(goal.takesBusy ? [] : ['the plan waits for files that are being written, and names them']),
       'its bricks are removed only when no file is left on them; their disks are not wiped',
       ...settingNotes(steps, 'remove'),
       ...sessionNote(context.volume),
@@ -91,7 +92,7 @@ function goalOf({ volume }: ClusterVolume, { bricks }: Subvolume): GoalOf<'shrin
 }
 
 function gatesNow(context: VolumeContext, bricks: readonly BrickName[]): string[] {
-  const gates = closedShrinkGates(gateInputOf(context), bricks, { level: context.policy.level });
+  const gates = closedShrinkGates(gateInputOf(context), bricks, context.policy.level);
   const closed = assess({ ...context, leaving: bricks }).obstacles(['remove', 'commit'], gates);
   const promised = whyPromised(context, bricks);
   return promised === null ? closed : [promised, ...closed];

@@ -20,6 +20,7 @@ export function endedRebalances(state: State, volume: Volume): PlanRecord[] {
 }
 
 function hasBegun({ plan, steps }: PlanRecord): boolean {
+  if (plan.goal.kind === 'shrink' || plan.goal.kind === 'retire') return false;
   const isOrdered = (wanted: string): boolean =>
     plan.steps.some(({ kind }, index) => kind === wanted && (steps[index]?.attempts ?? 0) > 0);
   // One that fails at its layout must not be repeated at once either.

@@ -2,7 +2,6 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
-import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { FoundFiles } from '../../../shared/model/report/brick-walk.ts';
 import type { InterruptedMove } from '../../../shared/model/report/gluster.ts';
 import { isTaskActive, type Volume } from '../../../shared/model/volume/volume.ts';
@@ -13,7 +12,7 @@ import {
   type ClusterVolume,
   type Subvolume,
 } from '../cluster/cluster.ts';
-import { freshReportsOf, movesFiles } from '../cluster/volume-reports.ts';
+import { freshReportsOf, isMovingFiles } from '../cluster/volume-reports.ts';
 import { type Hazard, type Symptom, wait } from './hazard.ts';
 
 const advice =
@@ -22,7 +21,7 @@ const repair = wait(({ volume }) => whyHalfMoved(volume));
 
 export const filesHalfMoved: Hazard = {
   id: 'files-half-moved',
-  trigger: 'A removal, or a rebalance of GlusterFS, is interrupted.',
+  trigger: 'A removal or rebalance without Mortar is interrupted.',
   harm: 'A file can exist twice. The next move can restore old content.',
   response: 'Searches the bricks. Moves wait for the repair.',
   advice: 'Repair the reported files.',
@@ -35,8 +34,8 @@ export const filesHalfMoved: Hazard = {
 };
 
 /** Why files of `volume` must be searched for or repaired before others move, in one sentence; null if they need not. */
-export function whyHalfMoved(volume: ClusterVolume): string | null {
-  return describeHalfMoved(volume) ?? unsearchedIn(volume)[0]?.sentence ?? null;
+function whyHalfMoved(volume: ClusterVolume): string | null {
+  return describeHalfMoved(volume) ?? unsearchedIn(volume)[0] ?? null;
 }
 
 /** The files that an operator must repair, in one sentence; null if none are known. */
@@ -45,17 +44,6 @@ function describeHalfMoved(volume: ClusterVolume): string | null {
   return first === undefined
     ? null
     : `${first.sentence}, and another move can restore old content. To repair them: mortar repair files-half-moved ${shellWord(first.spec)}`;
-}
-
-/** The search that is running, in one sentence; null if there is none, or if files are already known. */
-export function describeSearch(volume: ClusterVolume): string | null {
-  if (halfMovedIn(volume).length > 0) return null;
-  return unsearchedIn(volume).find(({ isRunning }) => isRunning)?.sentence ?? null;
-}
-
-/** The note for a move that was started again. */
-export function noteRestart({ failedTasks = 0 }: StepProgress): string[] {
-  return failedTasks === 0 ? [] : [`an earlier attempt failed: to check for half-moved files, ${advice}`];
 }
 
 function findHalfMoved(volume: ClusterVolume): Symptom[] {
@@ -90,19 +78,15 @@ function halfMovedIn({ volume, subvolumes }: ClusterVolume): ReturnType<typeof h
   return subvolumes.flatMap((subvolume) => halfMovedOn(subvolume, volume));
 }
 
-function unsearchedIn({ volume, subvolumes }: ClusterVolume): { isRunning: boolean; sentence: string }[] {
+function unsearchedIn({ volume, subvolumes }: ClusterVolume): string[] {
   return subvolumes.flatMap(({ bricks }) =>
     bricks.flatMap((member) => {
       const move = interruptedMoveOf(member, volume);
       if (move?.halfMoved !== null) return [];
       const search = `a move was interrupted, and the search of ${brickSpec(member.brick)} for half-moved files`;
-      const isRunning = move.problem === null;
-      return {
-        isRunning,
-        sentence: isRunning
-          ? `${search} has not ended yet`
-          : `${search} has failed (${move.problem}): ${advice}`,
-      };
+      return move.problem === null
+        ? `${search} has not ended yet`
+        : `${search} has failed (${move.problem}): ${advice}`;
     }),
   );
 }
@@ -127,6 +111,6 @@ export function isMoving(volume: Volume, { bricks }: Subvolume): boolean {
   const servers = bricks.flatMap(({ server }) => server ?? []);
   return freshReportsOf(servers, volume).some(
     ({ server, volume: { rebalance } }) =>
-      (isTaskActive(rebalance.status) && !rebalance.isProcessGone) || movesFiles(server, volume),
+      (isTaskActive(rebalance.status) && !rebalance.isProcessGone) || isMovingFiles(server, volume.id),
   );
 }

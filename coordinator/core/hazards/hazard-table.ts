@@ -1,9 +1,7 @@
 // All hazards. Their order is that of refusals, of the risks of a plan, and of the guide.
 
-import { aclsInherited } from './acls-inherited.ts';
 import { allowListIncomplete } from './allow-list-incomplete.ts';
 import { allowListOutdated } from './allow-list-outdated.ts';
-import { appendsRepeated } from './appends-repeated.ts';
 import { bricksHalfAdded } from './bricks-half-added.ts';
 import { bricksNeedNames } from './bricks-need-names.ts';
 import { callsFailBriefly } from './calls-fail-briefly.ts';
@@ -12,19 +10,15 @@ import { deletedOpenFiles } from './deleted-open-files.ts';
 import { deletionsHang } from './deletions-hang.ts';
 import { directoriesReset } from './directories-reset.ts';
 import { directoriesUnlisted } from './directories-unlisted.ts';
-import { filesDuplicatedInCrash } from './files-duplicated-in-crash.ts';
 import { filesHalfMoved } from './files-half-moved.ts';
 import { filesHidden } from './files-hidden.ts';
-import { filesLostInCrash } from './files-lost-in-crash.ts';
 import { fragmentsTorn } from './fragments-torn.ts';
-import { hardLinksLost } from './hard-links-lost.ts';
 import type { Hazard } from './hazard.ts';
 import { healsNeverEnd } from './heals-never-end.ts';
 import { locksLost } from './locks-lost.ts';
 import { lookupsHang } from './lookups-hang.ts';
 import { mixedVersions } from './mixed-versions.ts';
 import { modeForced } from './mode-forced.ts';
-import { movesLimited } from './moves-limited.ts';
 import { namesReturn } from './names-return.ts';
 import { newFilesUnreadable } from './new-files-unreadable.ts';
 import { originalDiskNeeded } from './original-disk-needed.ts';
@@ -44,10 +38,6 @@ import { writesLostAfterChmod } from './writes-lost-after-chmod.ts';
 
 export const hazardTable: readonly Hazard[] = [
   writesLostAfterChmod,
-  appendsRepeated,
-  filesLostInCrash,
-  filesDuplicatedInCrash,
-  aclsInherited,
   rebalanceDeletesFiles,
   modeForced,
   unsafeOptions,
@@ -56,12 +46,10 @@ export const hazardTable: readonly Hazard[] = [
   shardsCorrupted,
   shardsDiverted,
   shardsHidden,
-  movesLimited,
   allowListIncomplete,
   allowListOutdated,
   deletedOpenFiles,
   locksLost,
-  hardLinksLost,
   namesReturn,
   sizesOutdated,
   healsNeverEnd,

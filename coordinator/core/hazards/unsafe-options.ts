@@ -9,28 +9,21 @@ const detectors = [
   detectOption('cluster.force-migration', 'a file that is being moved can lose writes'),
   detectOption('network.compression', 'moved files can be corrupted'),
 ];
-const refusals = detectors.map(refuse);
 const unwatched = ({ volume: { volume } }: Situation): string | null =>
   isOptionOn(volume, 'features.ctime', true)
     ? null
     : `features.ctime of ${volume.name} is off, so changes during a move would go unnoticed (to turn it on: gluster volume reset ${volume.name} features.ctime)`;
+const refusals = [...detectors, unwatched].map(refuse);
 
 export const unsafeOptions: Hazard = {
   id: 'unsafe-options',
   appliesTo: (situation) => [...detectors, unwatched].some((detect) => detect(situation) !== null),
   trigger:
-    'Files move with cluster.lock-migration, cluster.force-migration or network.compression, or are rebalanced without features.ctime.',
+    'Files move with cluster.lock-migration, cluster.force-migration or network.compression, or without features.ctime.',
   harm: 'Bricks crash, writes are lost, or files are corrupted.',
   response: 'Starts no move.',
   advice: 'Reset the option, and remove it from cluster.toml.',
-  effects: {
-    add: [],
-    layout: [],
-    move: [...refusals, refuse(unwatched)],
-    remove: refusals,
-    commit: [],
-    replace: [],
-  },
+  effects: { add: [], layout: [], move: refusals, remove: refusals, commit: [], replace: [] },
 };
 
 /** A declared option counts too, because it would be set again after a reset. */

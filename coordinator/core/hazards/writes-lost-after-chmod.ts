@@ -1,11 +1,6 @@
 // While a file moves, its setgid and sticky bits tell clients to write to both copies. chmod clears them, and the mover does not check.
 import { type Hazard, warn } from './hazard.ts';
 
-const risk = warn(
-  'writes-lost-after-chmod',
-  'if a program runs chmod on a file that is being moved, GlusterFS can lose later writes to it without an error: pause programs that change permissions',
-);
-
 const lastMoment = warn(
   'writes-lost-after-chmod',
   'if a program changes a file in the last milliseconds of its move, GlusterFS can lose that change; the plan and a finding then name the file',
@@ -15,7 +10,7 @@ export const writesLostAfterChmod: Hazard = {
   id: 'writes-lost-after-chmod',
   trigger: 'A program runs chmod on a moving file.',
   harm: 'Later writes can be lost without an error.',
-  response: 'A rebalance leaves such a file, or names it if that was too late. A removal warns.',
+  response: 'Undoes the move of such a file, or names it if that was too late.',
   advice: 'Pause programs that change permissions.',
-  effects: { add: [], layout: [], move: [lastMoment], remove: [risk], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [lastMoment], remove: [lastMoment], commit: [], replace: [] },
 };

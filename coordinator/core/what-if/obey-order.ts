@@ -6,7 +6,7 @@ import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Advance } from '../execution/advance-plan.ts';
-import { waitsForWindow } from '../execution/step-rules.ts';
+import { ruleOf } from '../execution/step-rules.ts';
 import {
   addSubvolume,
   makeDirectory,
@@ -56,7 +56,7 @@ export function obeyExpansion(
 }
 
 function mayWait(pool: SyntheticPool, step: Step): boolean {
-  if (!waitsForWindow(step) || !('volume' in step)) return false;
+  if (ruleOf(step).window === undefined || !('volume' in step)) return false;
   const { policy } = present(
     pool.volumes.find(({ described }) => described.name === step.volume),
     step.volume,

@@ -62,7 +62,7 @@ export const brickSteps = [
     describe: ({ volume }) => `fix the layout of ${volume}, so that existing directories use the new bricks`,
     traits: ['renewsLayout', 'isRearranging'],
   }),
-  /** Moves files off the subvolume of a brick, until it is no fuller than the volume. */
+  /** Moves files off the subvolume of a brick, until it is no fuller than the volume, or empty. */
   defineStep('rebalance', {
     fields: {
       ...onVolume,
@@ -70,11 +70,17 @@ export const brickSteps = [
       path: Type.Optional(AbsolutePath),
       /** Set when the step is ordered. */
       move: Type.Optional(MoveId),
+      /** The subvolume is marked as leaving, and all its files move. */
+      isEmptying: Type.Optional(Type.Literal(true)),
+      /** Files that are being written move too. */
+      takesBusy: Type.Optional(Type.Literal(true)),
     },
-    describe: ({ volume, server, path }) =>
+    describe: ({ volume, server, path, isEmptying, takesBusy }) =>
       path === undefined
         ? `rebalance ${volume}`
-        : `rebalance ${volume}: move the largest idle files off the subvolume of ${server}:${path}, and check each`,
+        : isEmptying
+          ? `move all files of ${volume} off the subvolume of ${server}:${path}${takesBusy ? ', including busy ones' : ''}, and check each`
+          : `rebalance ${volume}: move the largest idle files off the subvolume of ${server}:${path}, and check each`,
     traits: ['movesFiles'],
   }),
   /** Ends the work of a `rebalance`. Its current file stays or moves whole. */

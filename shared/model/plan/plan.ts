@@ -141,6 +141,8 @@ export const StepProgress = Type.Object({
   lastProgress: Type.Optional(Nullable(HealProgress)),
   /** How many of its tasks have failed and were started again. */
   failedTasks: Type.Optional(Type.Integer({ minimum: 0 })),
+  /** For the move that empties a subvolume: how often it has begun again, because files were found after it. */
+  rounds: Type.Optional(Type.Integer({ minimum: 0 })),
   /** Whether the task of the newest order was seen in progress, so that it can only disappear if another program stops it. */
   hasBegun: Type.Optional(Type.Boolean()),
   /** The ID of that task. */

@@ -5,7 +5,7 @@ import { Nullable, OneOf } from '../schema.ts';
 import { throttles } from '../volume/throttles.ts';
 import { BrickName, specsOf } from './brick-name.ts';
 import { defineStep } from './define-step.ts';
-import { ofTask, onBrick, onVolume } from './step-fields.ts';
+import { onBrick, onVolume } from './step-fields.ts';
 
 /** The bricks to remove from a volume, and the number of its bricks before. */
 const removal = {
@@ -14,11 +14,11 @@ const removal = {
 };
 
 export const emptyingSteps = [
-  /** Starts to move the files of whole subvolumes to the others. The subvolumes receive no new files any more. */
+  /** Marks a subvolume as leaving, so that it receives no new files. It moves none. */
   defineStep('remove-brick-start', {
-    fields: { ...ofTask, ...removal },
-    describe: ({ volume, bricks }) => `move the files of ${specsOf(bricks)} to the other bricks of ${volume}`,
-    traits: ['movesFiles', 'isRearranging'],
+    fields: { ...onVolume, ...removal },
+    describe: ({ volume, bricks }) => `mark ${specsOf(bricks)} of ${volume} as leaving`,
+    traits: ['isRearranging'],
   }),
   /** Searches a leaving brick for remaining files, which its removal takes out of the volume. */
   defineStep('check-emptied', {
@@ -34,13 +34,13 @@ export const emptyingSteps = [
 ];
 
 export const taskSteps = [
-  /** Removes the bricks from the volume after their files have moved. */
+  /** Removes the marked bricks from the volume after their files have moved, and then the mark. */
   defineStep('remove-brick-commit', {
     fields: { ...onVolume, ...removal },
     describe: ({ volume, bricks }) => `remove ${specsOf(bricks)} from ${volume}`,
     traits: ['completesBricks'],
   }),
-  /** Cancels a started removal. The bricks stay in the volume and receive files again. */
+  /** Removes the mark, or cancels a removal of GlusterFS. The bricks stay in the volume and receive files again. */
   defineStep('remove-brick-stop', {
     fields: { ...onVolume, ...removal },
     describe: ({ volume, bricks }) => `stop the removal of ${specsOf(bricks)} from ${volume}`,

@@ -4,6 +4,7 @@ import { OneOf } from '../schema.ts';
 
 export const riskCodes = [
   'writes-lost-after-chmod',
+  'busy-files-moved',
   'appends-repeated',
   'files-lost-in-crash',
   'files-duplicated-in-crash',

@@ -17,6 +17,8 @@ const howToRebalance = {
   /** The speed of moving files. Null for the one in the policy of the volume. */
   throttle: Nullable(OneOf(throttles)),
 };
+/** The operator accepts that files move while they are being written. */
+const takesBusy = Type.Optional(Type.Literal(true));
 const ofDisk = { server: ServerName, mountPoint: AbsolutePath };
 const ofDiskSize = { ...ofDisk, sizeBytes: Nullable(Type.Integer({ minimum: 1 })) };
 
@@ -24,7 +26,13 @@ const replacing = [...placing, 'replace-brick', 'heal'] as const;
 const moving = ['set-option', 'set-throttle', 'record-files', 'verify-files'] as const;
 // Stored plans of 0.3.0 have a census around a rebalance too.
 const rebalancing = [...moving, 'fix-layout', 'rebalance'] as const;
-const removing = [...moving, 'remove-brick-start', 'check-emptied', 'remove-brick-commit'] as const;
+const removing = [
+  ...moving,
+  'remove-brick-start',
+  'rebalance',
+  'check-emptied',
+  'remove-brick-commit',
+] as const;
 
 export const spaceGoals = [
   defineGoal('grow', {
@@ -45,8 +53,8 @@ export const spaceGoals = [
   }),
   /** Removes whole subvolumes after their files have moved. `subvolume` counts from 0; null selects the one with the least data to move. */
   defineGoal('shrink', {
-    request: { ...byName, subvolume: Nullable(Type.Integer()) },
-    fields: { ...ofVolume, bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }) },
+    request: { ...byName, subvolume: Nullable(Type.Integer()), takesBusy },
+    fields: { ...ofVolume, bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }), takesBusy },
     describe: ({ volume, bricks }) =>
       `remove ${bricks.length === 1 ? 'a brick' : `${bricks.length} bricks`} from ${volume}`,
     prefix: 'shrink',

@@ -1,6 +1,8 @@
 // Known options that `gluster volume set VOLUME` refuses: cluster-wide ones, those with their own command, and those that require a volume
 // that was never started or has a quota. Source: glusterd-op-sm.c of versions 6.0 to 11.1.
+
 import { shellWord } from '../../lib/shell-word.ts';
+import { leavingOption } from './volume.ts';
 
 /** Mortar's record of the hosts that it has added to auth.allow itself. `*` if an operator has opened the volume to all. */
 export const ownHostsOption = 'user.mortar-hosts';
@@ -50,6 +52,8 @@ const beforeStart: Readonly<Record<string, typeof whileStopped>> = {
 export function whyNeverSet(volume: string, option: string, value: string): string | null {
   if (option === ownHostsOption)
     return `Mortar keeps ${option} itself: leave it out, and run mortar volume allow ${volume} CLIENT`;
+  if (option === leavingOption)
+    return `Mortar keeps ${option} itself: leave it out, and run mortar volume shrink ${volume}`;
   if (ofCluster.has(option)) {
     return `Gluster sets ${option} for all volumes together and not for one: leave it out, and run gluster volume set all ${option} ${shellWord(value)}`;
   }

@@ -1,102 +1,104 @@
-// Removes whole subvolumes from a volume: first their files are moved, then the bricks are searched for remaining files, and then they are
-// removed. Gluster's status shows whether the files have moved. It covers all servers, because each has its own part of the task.
+// Removes a subvolume from a volume: it is marked, emptied by guarded moves (../moves), searched for remaining files, and then removed by
+// force. `remove-brick start` is never run, because it moves files without guards, also between the subvolumes that stay.
+
+import { present } from '../../../../shared/lib/assert.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
-import { subvolumeSize } from '../../../../shared/model/volume/volume.ts';
+import {
+  hasMarkLeft,
+  markedBricks,
+  marksOneOf,
+  noMark,
+} from '../../../../shared/model/volume/leaving-mark.ts';
+import { leavingOption, subvolumeSize } from '../../../../shared/model/volume/volume.ts';
 import { positionOf, specOf } from '../../gluster/brick-sets.ts';
-import type { TaskReport } from '../../gluster/parse-task-status.ts';
 import type { VolumeInfo } from '../../gluster/parse-volume-info.ts';
-import { type Applied, applyChange, refused, type StepEdges, type Verb } from '../verb.ts';
-import { changeVolume, volumeOfStep, volumeToReconnect } from '../volume-of-step.ts';
+import { type Applied, applyChange, problemOfChange, refused, type StepEdges, type Verb } from '../verb.ts';
+import { type FoundVolume, volumeOfStep, volumeToReconnect } from '../volume-of-step.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
 
-/** Done when started; the reports show whether the files have moved. It replaces the task before it if that has failed. */
 export const removeBrickStart: Verb<'remove-brick-start'> = {
   async isDone(step, edges) {
-    const { isGone, task } = await lookAt(step, edges);
-    return isGone || (task.kind === 'task' && !needsRestart(step, task));
+    const found = await volumeOfStep(step, edges);
+    return found.ok && isMarked(step, found.volume);
   },
 
   async apply(step, edges): Promise<Applied> {
-    const version = await edges.gluster.readVersion();
-    if (losesDataInRebalance(version))
-      return refused(`Gluster ${version} can delete files that it moves; update to 11.1 first`);
-    // Gluster starts no removal while a failed one is open.
-    if (step.taskIdBefore !== null && needsRestart(step, (await lookAt(step, edges)).task)) {
-      const stopped = await stop(step, edges);
-      if (stopped.kind !== 'applied') return stopped;
-    }
-    return change(step, 'start', `started to move the files of ${specsOf(step).join(', ')}`, edges);
+    const found = await volumeToShrink(step, edges);
+    if (!found.ok) return refused(found.sentence);
+    const [other] = markedBricks(found.volume);
+    if (other !== undefined) return refused(`the subvolume of ${specOf(other)} is already leaving`);
+    // The mark has the host name as glusterd spells it.
+    const first = found.volume.bricks.find((brick) => positionOf(step, brick) >= 0);
+    const words = ['volume', 'set', step.volume, leavingOption, specOf(present(first, 'a leaving brick'))];
+    return applyChange(words, `marked ${specsOf(step).join(', ')} as leaving`, edges);
   },
 };
 
 export const removeBrickCommit: Verb<'remove-brick-commit'> = {
-  isDone: async (step, edges) => (await lookAt(step, edges)).isGone,
+  async isDone(step, edges) {
+    const found = await volumeOfStep(step, edges);
+    return found.ok && isGone(step, found.volume) && !marksOneOf(found.volume, step.bricks);
+  },
 
   async apply(step, edges): Promise<Applied> {
-    const { task } = await lookAt(step, edges);
-    const why = whyNotCommit(task);
-    if (why !== null) return { kind: isMoving(task) ? 'busy' : 'failed', message: why };
-    return change(step, 'commit', `removed ${specsOf(step).join(', ')} from ${step.volume}`, edges);
+    const found = await volumeOfStep(step, edges);
+    const problem = found.ok && isGone(step, found.volume) ? null : await removeMarked(step, edges);
+    if (problem !== null) return problem;
+    const removed = `removed ${specsOf(step).join(', ')} from ${step.volume}`;
+    const left = await problemOfChange(resetOf(step), edges);
+    // Any other result would say that the bricks are still there.
+    return left === null
+      ? { kind: 'applied', message: removed }
+      : { kind: 'unknown', message: `${removed}, but ${leavingOption} is still set: ${left.message}` };
   },
 };
 
+/** A removal may always be stopped, whatever has happened to the volume since. */
 export const removeBrickStop: Verb<'remove-brick-stop'> = {
   async isDone(step, edges) {
-    const { isGone, task } = await lookAt(step, edges);
-    return !isGone && task.kind === 'none';
+    const found = await volumeOfStep(step, edges);
+    if (!found.ok) return true;
+    return !isGone(step, found.volume) && (await commandsToStop(step, found.volume, edges)).length === 0;
   },
-  apply: stop,
+
+  async apply(step, edges): Promise<Applied> {
+    const found = await volumeOfStep(step, edges);
+    if (!found.ok) return refused(found.sentence);
+    for (const words of await commandsToStop(step, found.volume, edges)) {
+      const problem = await problemOfChange(words, edges);
+      if (problem !== null) return problem;
+    }
+    return isGone(step, found.volume)
+      ? { kind: 'failed', message: `the bricks are already removed from ${step.volume}` }
+      : { kind: 'applied', message: `stopped the removal of bricks from ${step.volume}` };
+  },
 };
 
-/** A removal that has started may always be stopped, whatever has happened to the volume since. */
-function stop(step: Removal, edges: StepEdges): Promise<Applied> {
-  return changeVolume(
-    step,
-    commandOf(step, 'stop'),
-    `stopped the removal of bricks from ${step.volume}`,
-    edges,
-  );
+async function commandsToStop(step: Removal, volume: VolumeInfo, edges: StepEdges): Promise<string[][]> {
+  const hasTask =
+    !isGone(step, volume) && (await edges.gluster.readTask(step.volume, specsOf(step))).kind === 'task';
+  return [
+    ...(hasTask ? [commandOf(step, 'stop')] : []),
+    ...(marksOneOf(volume, step.bricks) ? [['volume', 'set', step.volume, leavingOption, noMark]] : []),
+    ...(hasMarkLeft(volume, step.bricks) ? [resetOf(step)] : []),
+  ];
 }
 
-async function change(
-  step: Removal,
-  word: 'start' | 'commit',
-  done: string,
-  edges: StepEdges,
-): Promise<Applied> {
-  const found = await volumeToReconnect(step, edges);
+/** Null if the bricks were removed. Without the mark, clients may have created files on them since their search. */
+async function removeMarked(step: Removal, edges: StepEdges): Promise<Applied | null> {
+  const found = await volumeToShrink(step, edges);
   if (!found.ok) return refused(found.sentence);
-  const sentence = whyNotTouch(step, found.volume);
-  if (sentence !== null) return refused(sentence);
-  return applyChange(commandOf(step, word), done, edges);
+  return isMarked(step, found.volume)
+    ? problemOfChange(commandOf(step, 'force'), edges)
+    : { kind: 'failed', message: `the bricks are not marked as leaving ${step.volume}` };
 }
 
-function commandOf(step: Removal, word: string): string[] {
-  return ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
-}
-
-/** Whether `task` is the failed one that the step replaces. */
-function needsRestart({ taskIdBefore }: StepOf<'remove-brick-start'>, task: TaskReport): boolean {
-  return (
-    task.kind === 'task' &&
-    task.taskId === taskIdBefore &&
-    task.nodes.some(({ status }) => status === 'failed')
-  );
-}
-
-/** Returns whether the bricks have left the volume, and otherwise the task that moves their files. */
-async function lookAt(step: Removal, edges: StepEdges): Promise<{ isGone: boolean; task: TaskReport }> {
-  const found = await volumeOfStep(step, edges);
-  if (!found.ok) return { isGone: false, task: { kind: 'none' } };
-  const { bricks } = found.volume;
-  const isGone =
-    step.bricks.every((brick) => positionOf(found.volume, brick) < 0) &&
-    bricks.length === step.brickCountBefore - step.bricks.length;
-  if (isGone) return { isGone, task: { kind: 'none' } };
-  return { isGone, task: await edges.gluster.readTask(step.volume, specsOf(step)) };
+async function volumeToShrink(step: Removal, edges: StepEdges): Promise<FoundVolume> {
+  const found = await volumeToReconnect(step, edges);
+  const sentence = found.ok ? whyNotTouch(step, found.volume) : null;
+  return sentence === null ? found : { ok: false, sentence };
 }
 
 function whyNotTouch(step: Removal, volume: VolumeInfo): string | null {
@@ -111,28 +113,29 @@ function whyNotTouch(step: Removal, volume: VolumeInfo): string | null {
   const missing = step.bricks.find((_, index) => positions[index] === -1);
   if (missing !== undefined) return `${specOf(missing)} is not a brick of ${name}`;
   const sets = new Set(positions.map((position) => Math.floor(position / size)));
-  if (new Set(positions).size !== sets.size * size) return `the bricks are not whole subvolumes of ${size}`;
-  return sets.size * size < bricks.length ? null : `${name} would have no bricks left`;
+  if (sets.size !== 1 || new Set(positions).size !== size)
+    return `the bricks are not one whole subvolume of ${size}`;
+  return size < bricks.length ? null : `${name} would have no bricks left`;
 }
 
-/** Whether files are still being moved and no server has failed. */
-function isMoving(task: TaskReport): boolean {
-  const statuses = task.kind === 'none' ? [] : task.nodes.map(({ status }) => status);
+function isMarked(step: Removal, volume: VolumeInfo): boolean {
+  const marked = markedBricks(volume);
+  return marked.length === step.bricks.length && marked.every((brick) => positionOf(step, brick) >= 0);
+}
+
+function isGone(step: Removal, volume: VolumeInfo): boolean {
   return (
-    statuses.includes('started') && statuses.every((status) => status === 'started' || status === 'completed')
+    step.bricks.every((brick) => positionOf(volume, brick) < 0) &&
+    volume.bricks.length === step.brickCountBefore - step.bricks.length
   );
 }
 
-function whyNotCommit(task: TaskReport): string | null {
-  if (task.kind === 'none') return 'Gluster has no removal of these bricks in progress';
-  const open = task.nodes.filter(({ status }) => status !== 'completed');
-  if (task.nodes.length === 0 || open.length > 0) {
-    return `not all files have been moved: ${open.map(({ status }) => status).join(', ') || 'no server reports it'}`;
-  }
-  const failures = task.nodes.reduce((sum, node) => sum + node.failures, 0);
-  return failures === 0
-    ? null
-    : `${failures} files could not be moved: see the rebalance logs in /var/log/glusterfs`;
+function commandOf(step: Removal, word: 'force' | 'stop'): string[] {
+  return ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
+}
+
+function resetOf({ volume }: Removal): string[] {
+  return ['volume', 'reset', volume, leavingOption];
 }
 
 function specsOf({ bricks }: Removal): string[] {

@@ -26,7 +26,6 @@ const common = { ...changeByCommand, isWholeAtAnyTime: true, witnesses: poolServ
 export const recordFilesRule: StepRule<'record-files'> = {
   ...common,
   outcomeDone: 'starts',
-  startsInWindow: true,
   observe: (step, cluster, progress) =>
     observeVolume(step, cluster, (volume) => {
       const changelog = observeChangelog(step, cluster, progress);

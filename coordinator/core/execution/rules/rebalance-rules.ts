@@ -5,6 +5,7 @@
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { Step, StepWith } from '../../../../shared/model/plan/step.ts';
+import { balanceWindowOf } from '../../../../shared/model/policy/policy.ts';
 import { isTaskActive, type RebalanceStatus, type Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } from '../../cluster/cluster.ts';
 import { changesSeenAt } from '../../cluster/server-clock.ts';
@@ -26,7 +27,8 @@ const failedStates = ['failed', 'fix-layout-failed'] as const;
 export const fixLayoutRule: StepRule<'fix-layout'> = {
   outcomeDone: 'starts',
   isWholeAtAnyTime: true,
-  startsInWindow: true,
+  window: (_, policy, plan) =>
+    plan?.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly ? balanceWindowOf(policy) : policy.window,
   observe,
   witnesses(step: RebalanceTask, cluster: Cluster): readonly ClusterServer[] {
     const volume = volumeById(cluster, step.volumeId);

@@ -1,30 +1,25 @@
-// The rules of the steps that start, watch, commit or stop a removal of bricks. Only the servers of the leaving bricks run the task; the
-// others always show its id and "not started". Gluster reports a removal as complete even if some files could not be moved, so failures end
-// the plan and the removal is stopped: the bricks stay and accept files again. A task that fails without a failed file is started again.
+// The rules of the steps that mark a subvolume as leaving, remove it, or keep it after all. move-rules.ts has the step that empties it.
+
 import { isSameJson } from '../../../../shared/lib/same-json.ts';
 import { includesBrick } from '../../../../shared/model/plan/brick-name.ts';
-import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
+import { hasMarkLeft, marksOneOf } from '../../../../shared/model/volume/leaving-mark.ts';
 import { isTaskActive, type Volume } from '../../../../shared/model/volume/volume.ts';
-import { bricksOf, type ClusterVolume, volumeById } from '../../cluster/cluster.ts';
-import { freshReportsOf, type VolumeReport } from '../../cluster/volume-reports.ts';
+import { bricksOf, volumeById } from '../../cluster/cluster.ts';
+import { isMovingFiles } from '../../cluster/volume-reports.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
 import { closedShrinkGates } from '../../gates/shrink-gates.ts';
 import { closedLayoutGates } from '../../gates/volume-gates.ts';
-import { describeSearch, noteRestart } from '../../hazards/files-half-moved.ts';
 import { offlineMembers, poolOf } from '../../pool/pool.ts';
-import { filesMoved } from '../files-moved.ts';
-import { listServers, observeAbsent, observeAgreement, observeVolume } from '../observe-change.ts';
 import {
-  failed,
-  partial,
-  poolServers,
-  running,
-  type StepObservation,
-  type StepRule,
-  unknown,
-} from '../step-rule.ts';
-import { describeStandstill, observeForeignTask, startedTask } from '../volume-task.ts';
+  byOthers,
+  listServers,
+  observeAbsent,
+  observeAgreement,
+  observeChange,
+  observeVolume,
+} from '../observe-change.ts';
+import { failed, partial, poolServers, type StepObservation, type StepRule, unknown } from '../step-rule.ts';
 import { whySessionRuns } from './session-rules.ts';
 
 type Removal = StepOf<'remove-brick-start' | 'remove-brick-commit' | 'remove-brick-stop'>;
@@ -36,18 +31,18 @@ const common = {
 
 export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
   ...common,
-  outcomeDone: 'starts',
-  startsInWindow: true,
-  observe: (step, cluster, progress) =>
-    observePool(step, cluster, (volume, reports) => lookAtTask(step, volume, reports, progress)),
+  outcomeDone: 'must-show',
+  window: (_, { window }) => window,
+  observe: (step, cluster) =>
+    observeChange(step, cluster, {
+      what: 'the leaving bricks',
+      isIn: (volume) => marksOneOf(volume, step.bricks),
+      lookBefore: (volume) => observeAbsent(volume, step.brickCountBefore),
+    }),
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
-    const isRestart = freshReportsOf(cluster.servers, volume.volume).some((report) =>
-      hasFailedRemoval(report.volume, step),
-    );
-    const except = isRestart ? (['no-removal-open'] as const) : [];
-    return closedShrinkGates({ cluster, volume }, step.bricks, { except })[0] ?? null;
+    return closedShrinkGates({ cluster, volume }, step.bricks)[0] ?? null;
   },
   stop({ server, volume, volumeId, brickCountBefore, bricks }, _, done) {
     const isCommitted = done.some(
@@ -58,7 +53,6 @@ export const removeBrickStartRule: StepRule<'remove-brick-start'> = {
       ? null
       : { kind: 'remove-brick-stop', server, volume, volumeId, brickCountBefore, bricks };
   },
-  workDone: filesMoved,
 };
 
 export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
@@ -68,7 +62,13 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
   observe: (step, cluster) =>
     observePool(step, cluster, (volume, reports) => {
       const still = reports.filter((report) => !isGone(report.volume, step));
-      if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);
+      const isMarked = reports.some((report) => marksOneOf(report.volume, step.bricks));
+      if (still.length === reports.length) {
+        const observed = observeAbsent(volume, step.brickCountBefore);
+        return isMarked || observed.kind !== 'absent' ? observed : observeUnmarked(step);
+      }
+      // Its order was interrupted between the two commands.
+      if (still.length === 0 && isMarked) return { kind: 'absent' };
       if (still.length === 0 && volume.isConsistent !== false) return observeAgreement(step, volume);
       return partial(`${listServers(still) || 'not every server'} shows ${step.volume} without the bricks`);
     }),
@@ -76,7 +76,7 @@ export const removeBrickCommitRule: StepRule<'remove-brick-commit'> = {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;
     // The gates of a shrink are about the move, which has ended.
-    return closedLayoutGates({ cluster, volume }, ['heals-done', 'no-removal-open'])[0] ?? null;
+    return closedLayoutGates({ cluster, volume, emptied: step.bricks }, ['heals-done'])[0] ?? null;
   },
   awaitsOperator: (step, cluster) => whySessionRuns(step, cluster, true),
 };
@@ -86,6 +86,7 @@ export const removeBrickStopRule: StepRule<'remove-brick-stop'> = {
   outcomeDone: 'must-show',
   observe: (step, cluster) =>
     observePool(step, cluster, (_, reports) => {
+      if (reports.some(({ volume }) => hasMarkLeft(volume, step.bricks))) return { kind: 'absent' };
       if (reports.some(({ volume }) => isGone(volume, step)))
         return failed(`the bricks are already removed from ${step.volume}`);
       const open = reports.filter(({ volume }) => hasOpenRemoval(volume, step));
@@ -95,7 +96,10 @@ export const removeBrickStopRule: StepRule<'remove-brick-stop'> = {
         ? failed('some of its bricks were removed by another operator or program')
         : { kind: 'absent' };
     }),
-  whyNotYet: () => null,
+  whyNotYet({ volume, volumeId }, cluster) {
+    const mover = cluster.servers.find((server) => server.isFresh && isMovingFiles(server, volumeId));
+    return mover === undefined ? null : `${mover.name} is still moving files of ${volume}`;
+  },
 };
 
 export const rebalanceStopRule: StepRule<'rebalance-stop'> = {
@@ -128,89 +132,8 @@ const observePool: typeof observeVolume = (step, cluster, judge) =>
     return silent.length > 0 ? unknown(`no recent data from ${listNames(silent)}`) : judge(volume, reports);
   });
 
-function lookAtTask(
-  step: StepOf<'remove-brick-start'>,
-  volume: ClusterVolume,
-  reports: readonly VolumeReport[],
-  progress: StepProgress,
-): StepObservation {
-  if (reports.every((report) => isGone(report.volume, step)))
-    return { kind: 'shown', note: 'the bricks are gone already' };
-  const holders = new Set(
-    bricksOf(volume)
-      .filter(({ brick }) => includesBrick(step.bricks, brick))
-      .map(({ server, brick }) => server?.name ?? brick.host),
-  );
-  const ours = startedTask(step, reports);
-  // An operator may start the same removal again.
-  const isOpen = reports.some((report) => hasOpenRemoval(report.volume, step));
-  if (ours !== undefined && !isOpen && awaitsRestart(progress))
-    return failed(`the files of ${step.volume} stopped moving, and the removal is no longer open`);
-  const stillFailed = reports.filter((report) => hasFailedRemoval(report.volume, step));
-  if (ours === null && progress.status === 'ordered' && stillFailed.length > 0)
-    return partial(
-      `${describeHalt(step, stillFailed)}, and the agent of ${step.server} has not started the move again`,
-    );
-  if (ours === null) return observeUnstarted(step, volume, progress);
-  const foreign = isOpen
-    ? null
-    : observeForeignTask(`the removal of bricks from ${step.volume}`, ours ?? null, reports, progress);
-  if (foreign !== null) return foreign;
-  const shares = reports.filter(
-    ({ server, volume: { rebalance } }) => holders.has(server.name) && rebalance.taskId === ours,
-  );
-  if (shares.length < holders.size) {
-    const without = [...holders].filter((name) => !shares.some(({ server }) => server.name === name));
-    return unknown(`no data about the removal of bricks from ${listed(without)}`);
-  }
-  return observeMove(step, shares, progress);
-}
-
-/** The search of a large brick takes hours, which must not end a removal that has run for days. */
-function observeUnstarted(step: Removal, volume: ClusterVolume, progress: StepProgress): StepObservation {
-  const search = awaitsRestart(progress) ? describeSearch(volume) : null;
-  return search === null ? observeAbsent(volume, step.brickCountBefore) : running(search);
-}
-
-/** What the `shares` of the task on the servers of the leaving bricks show. */
-function observeMove(
-  step: Removal,
-  shares: readonly VolumeReport[],
-  progress: StepProgress,
-): StepObservation {
-  const halted = shares.filter(({ volume: { rebalance } }) =>
-    ['failed', 'stopped'].includes(rebalance.status),
-  );
-  const sentence = describeHalt(step, halted);
-  if (halted.some(({ volume: { rebalance } }) => rebalance.status === 'stopped' || rebalance.failures > 0))
-    return failed(sentence);
-  const busy = shares.filter(
-    (share) => !halted.includes(share) && share.volume.rebalance.status !== 'completed',
-  );
-  const moving =
-    describeStandstill(busy) ?? `files of ${step.volume} are being moved on ${listServers(busy)}`;
-  if (busy.length > 0)
-    return running(halted.length === 0 ? moving : `${moving}; the move has failed on ${listServers(halted)}`);
-  const withFailures = shares.filter(({ volume: { rebalance } }) => rebalance.failures > 0);
-  if (withFailures.length > 0)
-    return failed(
-      `some files of ${step.volume} could not be moved from ${listServers(withFailures)}: their names are in /var/log/glusterfs/${step.volume}-rebalance.log there; if it says "busy", stop the programs that use them`,
-    );
-  // Its process was killed, or a busy glusterd has missed its successful end. A new task moves what is left.
-  const endedTask = halted[0]?.volume.rebalance.taskId;
-  if (endedTask != null) return { kind: 'failed', sentence, endedTask };
-  const skipped = shares.filter(({ volume: { rebalance } }) => rebalance.skipped > 0);
-  const notes = skipped.length === 0 ? [] : [`files were skipped on ${listServers(skipped)}`];
-  return { kind: 'shown', note: [...notes, ...noteRestart(progress)].join('; ') || null };
-}
-
-function describeHalt({ volume }: Removal, halted: readonly VolumeReport[]): string {
-  return `the files of ${volume} stopped moving on ${listServers(halted)}`;
-}
-
-/** Whether the task has failed, and no order was given since. A refused one may have stopped the removal itself. */
-function awaitsRestart({ status, failedTasks = 0, refusals = 0 }: StepProgress): boolean {
-  return status === 'waiting' && failedTasks > 0 && refusals === 0;
+export function observeUnmarked({ volume }: { volume: string }): StepObservation {
+  return failed(`the subvolume is no longer marked as leaving ${volume}: ${byOthers}`);
 }
 
 function isGone({ bricks }: Volume, step: Removal): boolean {
@@ -222,16 +145,6 @@ function isGone({ bricks }: Volume, step: Removal): boolean {
 
 function hasOpenRemoval({ bricks }: Volume, step: Removal): boolean {
   return bricks.some((brick) => brick.isLeaving && includesBrick(step.bricks, brick));
-}
-
-/** Whether the task before the step is a removal of the same bricks that has failed without a failed file. */
-function hasFailedRemoval({ rebalance, bricks }: Volume, step: StepOf<'remove-brick-start'>): boolean {
-  return (
-    rebalance.status === 'failed' &&
-    rebalance.failures === 0 &&
-    rebalance.taskId === step.taskIdBefore &&
-    bricks.every((brick) => brick.isLeaving === includesBrick(step.bricks, brick))
-  );
 }
 
 /** A task that was running before ours must not be stopped. */

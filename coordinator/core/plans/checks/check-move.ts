@@ -2,9 +2,9 @@
 // speed that is wanted now, which is set right before each move.
 
 import type { VolumeName } from '../../../../shared/model/names.ts';
-import { type BrickName, isSameBrick } from '../../../../shared/model/plan/brick-name.ts';
+import { type BrickName, includesBrick, isSameBrick } from '../../../../shared/model/plan/brick-name.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
-import { isOfCensus, isSetting, movesFiles, type Step } from '../../../../shared/model/plan/step.ts';
+import { movesFiles, type Step } from '../../../../shared/model/plan/step.ts';
 import { losesDataInRebalance } from '../../../../shared/model/report/gluster-version.ts';
 import type { Throttle } from '../../../../shared/model/volume/throttles.ts';
 import { isOptionOn, lookupOption, type Volume } from '../../../../shared/model/volume/volume.ts';
@@ -14,12 +14,11 @@ import { broken, brokenIf, type Violation } from './violation.ts';
 /** Violations by `steps`, without those that set a throttle, as a move of files in `volume`. */
 export function checkMove(steps: readonly Step[], volume: ClusterVolume): Violation[] {
   const moves = withoutOptionOff(steps).filter(({ kind }, at) => at > 0 || kind !== 'fix-layout');
-  const isOnDataBrick = (step: Step): boolean =>
-    step.kind === 'rebalance' &&
-    bricksOf(volume).some(
-      ({ server, brick }) => server?.name === step.server && brick.path === step.path && !brick.isArbiter,
+  const isAlone =
+    moves.length > 0 &&
+    moves.every(
+      (step) => sourceOf(step, volume) !== undefined && !('isEmptying' in step || 'takesBusy' in step),
     );
-  const isAlone = moves.length > 0 && moves.every(isOnDataBrick);
   const unsafe = `not every server of ${volume.volume.name} is known to run a GlusterFS version that moves files without loss`;
   return [
     ...checkFindable(steps, volume.volume),
@@ -32,9 +31,24 @@ export function checkMove(steps: readonly Step[], volume: ClusterVolume): Violat
   ];
 }
 
-/** Violations by the options that `plan` sets or leaves while it removes bricks of the volume. */
-export function checkRemovalOptions({ steps }: Plan, { volume }: ClusterVolume): Violation[] {
-  return [...checkFindable(steps, volume), ...checkLimit(steps, volume)];
+/** The data brick whose files `step` moves; undefined if it is no such step. */
+function sourceOf(step: Step, volume: ClusterVolume): BrickName | undefined {
+  if (step.kind !== 'rebalance' || step.volumeId !== volume.volume.id) return undefined;
+  return bricksOf(volume).find(
+    ({ server, brick }) => server?.name === step.server && brick.path === step.path && !brick.isArbiter,
+  )?.brick;
+}
+
+/** Whether `step` empties the subvolume of `bricks`, and moves busy files only if `takesBusy`. */
+export function empties(
+  step: Step | undefined,
+  bricks: readonly BrickName[],
+  volume: ClusterVolume,
+  takesBusy?: true,
+): boolean {
+  if (step?.kind !== 'rebalance' || !step.isEmptying || step.takesBusy !== takesBusy) return false;
+  const source = sourceOf(step, volume);
+  return source !== undefined && includesBrick(bricks, source);
 }
 
 /** Whether `steps` check exactly `bricks` for remaining files, each on its own server, which may have another name among its peers. */
@@ -68,7 +82,7 @@ export function withoutFinalChecks(steps: readonly Step[]): Step[] {
 }
 
 /** Violations if `steps` move files of `volume` that clients could not find afterwards. */
-function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
+export function checkFindable(steps: readonly Step[], volume: Volume): Violation[] {
   const isOurs = (step: Step): boolean => 'volumeId' in step && step.volumeId === volume.id;
   const move = steps.findIndex((step) => isOurs(step) && movesFiles(step));
   const isOff = steps
@@ -85,26 +99,6 @@ export function withoutOptionOff(steps: readonly Step[]): Step[] {
   return steps.filter((step, index) => !turnsLookupOptimizeOff(step) || index > last);
 }
 
-/**
- * The steps without those that lower cluster.min-free-disk at the beginning and restore its default at the end. Both or neither is valid,
- * because the fill changes while a plan waits.
- */
-export function withoutLimitLowered(steps: readonly Step[]): readonly Step[] {
-  return setsLimit(steps[0], '1%') && setsLimit(steps.at(-1), '10%') ? steps.slice(1, -1) : steps;
-}
-
-export function setsLimit(step: Step | undefined, value: string): boolean {
-  return step?.kind === 'set-option' && step.option === 'cluster.min-free-disk' && step.value === value;
-}
-
-/** Violations if `steps` replace the cluster.min-free-disk that an operator has set for `volume`. */
-export function checkLimit(steps: readonly Step[], { id, name, options }: Volume): Violation[] {
-  const value = options['cluster.min-free-disk'] ?? '10%';
-  const isLowered = steps.some((step) => setsLimit(step, '1%') && 'volumeId' in step && step.volumeId === id);
-  if (value === '10%' || !isLowered) return [];
-  return [broken('form', `cluster.min-free-disk of ${name} is now ${value}, which the plan would overwrite`)];
-}
-
 export function turnsLookupOptimizeOff(step: Step): boolean {
   return step.kind === 'set-option' && step.option === lookupOption && step.value === 'off';
 }
@@ -117,7 +111,8 @@ function isMoveSafe(volume: ClusterVolume): boolean {
 }
 
 /** Violations by the throttles that `plan` sets, given the wanted one of each volume; empty if there are none. */
-export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => Throttle | null): Violation[] {
+export function checkThrottle(plan: Plan, wanted: (volume: VolumeName) => Throttle | null): Violation[] {
+  const steps = plan.steps.filter(({ kind }) => kind !== 'remove-brick-start');
   return steps.flatMap((step, index): Violation[] => {
     if (step.kind === 'set-throttle') {
       const next = steps[index + 1];
@@ -135,25 +130,7 @@ export function checkThrottle({ steps }: Plan, wanted: (volume: VolumeName) => T
   });
 }
 
-/** The steps of `plan` without those that set a throttle or verify a move, which have checks of their own. */
+/** The steps of `plan` without those that set a throttle, which have a check of their own. */
 export function withoutThrottle({ steps }: Plan): Step[] {
-  return steps.filter((step) => step.kind !== 'set-throttle' && !isOfCensus(step));
-}
-
-/** Violations unless each record of files is followed by one removal of its volume, and that by the verification. A removal may have neither. */
-export function checkCensus(plan: Plan): Violation[] {
-  const steps = plan.steps.filter((step) => !isSetting(step));
-  const isWhole = steps.every((step, index) => {
-    if (!isOfCensus(step)) return true;
-    const [record, move, verify] = steps.slice(step.kind === 'record-files' ? index : index - 2);
-    return (
-      record?.kind === 'record-files' &&
-      verify?.kind === 'verify-files' &&
-      !verify.isSkipped &&
-      move !== undefined &&
-      movesFiles(move) &&
-      move.volumeId === step.volumeId
-    );
-  });
-  return brokenIf(!isWhole, 'form', 'files are listed right before a move, and verified right after it');
+  return steps.filter((step) => step.kind !== 'set-throttle');
 }

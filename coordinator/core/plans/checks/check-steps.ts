@@ -13,7 +13,6 @@ import { brickSpec, type Cluster, serverNamed, volumeById } from '../../cluster/
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { poolOf } from '../../pool/pool.ts';
 import { hashPlan } from '../hash-plan.ts';
-import { checkCensus } from './check-move.ts';
 import { checkRoot } from './check-root.ts';
 import { broken, brokenIf, type Violation } from './violation.ts';
 
@@ -37,7 +36,6 @@ export function checkSteps(
     ...offline.map((name) => broken(6, `no recent data from ${name}`)),
     ...strays.map(({ kind }) => broken('form', `${kind} is not a step towards the goal ${plan.goal.kind}`)),
     ...plan.steps.flatMap(checkLength),
-    ...checkCensus(plan),
     ...checkVolumes(plan, cluster),
     ...checkDirectories(plan, cluster),
   ];

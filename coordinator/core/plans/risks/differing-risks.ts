@@ -12,7 +12,7 @@ import { differencesOf } from '../../cluster/scrubs.ts';
 import type { State } from '../../cluster/state.ts';
 
 export function differingRisks(
-  own: readonly StepOf<'rebalance' | 'remove-brick-start' | 'add-copies'>[],
+  own: readonly StepOf<'rebalance' | 'add-copies'>[],
   cluster: Cluster,
   state: State,
 ): Risk[] {

@@ -11,7 +11,6 @@ import { slotAt } from '../../cluster/cluster-index.ts';
 import { listed } from '../../cluster/wording.ts';
 import { hasEndedItself } from '../../gates/crash-restarts.ts';
 import { whyHealWontFit } from '../../redundancy/health-check.ts';
-import { unverifiedRisks } from '../verified-moves.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
@@ -48,10 +47,10 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
     operations: ['add', 'replace'],
   },
   'fix-layout': { destroys: null, risks: [], operations: ['layout'] },
-  rebalance: { destroys: null, risks: [differingRisks], operations: ['move'] },
+  rebalance: { destroys: null, risks: [busyRisks, differingRisks], operations: ['move'] },
   'remove-brick-start': {
     destroys: null,
-    risks: [unverifiedRisks, mixedTypeRisks, differingRisks],
+    risks: [mixedTypeRisks],
     operations: ['remove'],
   },
   'remove-brick-commit': {
@@ -172,6 +171,12 @@ function warnOfFormat(step: StepOf<'format-disk'>, cluster: Cluster): string | n
   if (state === 'unmounted' || state === 'mounted') return null;
   const facts = `${formatBytes(sizeBytes)}${serial === null ? '' : `, serial ${serial}`}`;
   return `${device} on ${server} (${facts}) will be formatted for ${mountPoint}: any data on it is lost`;
+}
+
+function busyRisks(steps: readonly StepOf<'rebalance'>[]): Risk[] {
+  const sentence =
+    'files move while they are being written, so writes during the move of a file can be repeated or lost; each such file is named';
+  return riskOf('busy-files-moved', steps.some(({ takesBusy }) => takesBusy) ? sentence : null);
 }
 
 function layerRisks(steps: readonly StepOf<'grow-layers'>[]): Risk[] {

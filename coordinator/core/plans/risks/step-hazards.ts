@@ -37,15 +37,14 @@ export function assessSteps(
   };
 }
 
-/** Surrounds `steps` with those that set and restore the options which their operations need. */
+/** Precedes `steps` with those that set the options which their operations need. */
 export function withSettings(steps: readonly Step[], situation: Situation, server: ServerName): Step[] {
   const { volume } = situation.volume;
-  const all = [...steps];
-  for (const { option, value, restoredTo } of operationsIn(steps).flatMap(assess(situation).settings)) {
-    all.unshift(optionStep(volume, server, option, value));
-    if (restoredTo !== undefined) all.push(optionStep(volume, server, option, restoredTo));
-  }
-  return all;
+  const settings = new Set(operationsIn(steps).flatMap(assess(situation).settings));
+  return [
+    ...settings.values().map(({ option, value }) => optionStep(volume, server, option, value)),
+    ...steps,
+  ];
 }
 
 export function optionStep({ name, id }: Volume, server: ServerName, option: string, value: string): Step {

@@ -167,7 +167,7 @@ test.each(
   const found = findBrick(volume, brick);
   if (found === undefined) throw new Error('no such brick');
   const input = { cluster, volume, running: [] };
-  for (const sentences of [closedReplacementGates(input, found), closedShrinkGates(input, [brick], {})])
+  for (const sentences of [closedReplacementGates(input, found), closedShrinkGates(input, [brick])])
     expect(sentences).toContainEqual(expect.stringMatching(removals[observation].says));
 });
 

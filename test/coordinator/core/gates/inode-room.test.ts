@@ -46,7 +46,7 @@ test.each([
   (inodes, space, ofShrink, ofRebalance) => {
     const cluster = viewCluster(buildState(clusterWith(inodes, space), { change }), morning);
     const input = { cluster, volume: cluster.volumes[0]! };
-    expect(closedShrinkGates(input, input.volume.volume.bricks.slice(2), {})).toEqual(ofShrink);
+    expect(closedShrinkGates(input, input.volume.volume.bricks.slice(2))).toEqual(ofShrink);
     expect(closedRebalanceGates(input)).toEqual(ofRebalance);
     expect(closedRebalanceGates(input, { isLayoutOnly: true })).toEqual([]);
   },

@@ -19,5 +19,5 @@ test.each([
   const cluster = viewCluster(state, morning);
   const input = { cluster, volume: cluster.volumes[0]! };
   const level = { freePercent: 8, freeBytes: null };
-  expect(closedShrinkGates(input, input.volume.volume.bricks.slice(0, 1), { level })).toEqual(closed);
+  expect(closedShrinkGates(input, input.volume.volume.bricks.slice(0, 1), level)).toEqual(closed);
 });

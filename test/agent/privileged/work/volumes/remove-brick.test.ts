@@ -43,7 +43,7 @@ const of = {
   brickCountBefore: 2,
   bricks: [{ host: 'fx2' as ServerName, path: '/b/b/dist' as AbsolutePath }],
 };
-const start: StepOf<'remove-brick-start'> = { kind: 'remove-brick-start', ...of, taskIdBefore: null };
+const start: StepOf<'remove-brick-start'> = { kind: 'remove-brick-start', ...of };
 const commit: StepOf<'remove-brick-commit'> = { kind: 'remove-brick-commit', ...of };
 const stop: StepOf<'remove-brick-stop'> = { kind: 'remove-brick-stop', ...of };
 const command = (word: string) => `--mode=script --xml volume remove-brick dist fx2:/b/b/dist ${word}`;
@@ -69,15 +69,6 @@ describe('a removal', () => {
     });
     expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
     expect(gluster.changes()).toEqual([command('start')]);
-  });
-
-  test('that has failed is started again, if the order names it', async () => {
-    const task = done.replaceAll('<status>3', '<status>4').replaceAll('>completed<', '>failed<');
-    gluster.set({ info, task, answer: glusterFixture('remove-brick-start.xml'), 'task-after': running });
-    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
-    const [, taskIdBefore = ''] = /<task-id>([^<]+)/.exec(task) ?? [];
-    expect(await runStep({ ...start, taskIdBefore }, edges)).toMatchObject({ kind: 'done' });
-    expect(gluster.changes()).toEqual([command('stop'), command('start')]);
   });
 
   test('is stopped although the number of bricks has changed', async () => {
