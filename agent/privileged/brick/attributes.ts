@@ -12,6 +12,8 @@ export const attribute = {
   gfidText: 'glusterfs.gfid.string',
   /** Setting it on a directory of a mount looks a name up with a chosen gfid. */
   gfidHeal: 'glusterfs.gfid.heal',
+  /** Setting it on a directory of a mount creates a symbolic link or special file with a chosen gfid. */
+  gfidCreate: 'glusterfs.gfid.newfile',
   /** A mount hides the gfid, and shows it under this name, which it does not list. */
   gfidOnMount: 'glusterfs.gfid',
   volumeId: 'trusted.glusterfs.volume-id',

@@ -27,6 +27,7 @@ const c = {
   setxattr: libc.func('int setxattr(void *, void *, void *, size_t, int)'),
   removexattr: libc.func('int removexattr(void *, void *)'),
   unlinkat: libc.func('int unlinkat(int, void *, int)'),
+  utimensat: libc.func('int utimensat(int, void *, void *, int)'),
   syncfs: libc.func('int syncfs(int)'),
   flock: libc.func('int flock(int, int)'),
   fcntl: libc.func('int fcntl(int, int, void *)'),
@@ -140,6 +141,14 @@ export function setAttribute(file: number, name: string, hex: string): void {
 
 export function removeAttribute(file: number, name: string): void {
   checked(c.removexattr(placeOf(file), asKey(name)));
+}
+
+/** Unlike the calls of Node, it keeps nanoseconds. */
+export function setModifiedAt(file: number, ns: bigint): void {
+  const [second, omitted] = [10n ** 9n, 2n ** 30n - 2n];
+  const rest = ((ns % second) + second) % second;
+  const times = BigInt64Array.of(0n, omitted, (ns - rest) / second, rest);
+  checked(c.utimensat(workingDirectory, placeOf(file), times, 0));
 }
 
 export function unlinkAt(directory: number, name: string, isDirectory: boolean): void {

@@ -3,14 +3,22 @@ import { absentBrick } from './volume-graph.ts';
 
 export const mountLog = '/var/log/glusterfs/mortar-mount.log';
 
-/** For awk: prints the paragraph `part` of a volfile and all below it. GlusterFS ignores its own option `--volume-name`. */
+/**
+ * For awk: prints the paragraph `part` of a volfile and all below it. GlusterFS ignores its own option `--volume-name`. It leaves out the
+ * mark of a leaving subvolume, and the caches of `parallel-readdir`, which would give each subvolume another name.
+ */
 export const volfileWriter = `
   function write(name,    names, n) {
     split(children[name], names)
-    for (n = 1; n in names; n++) write(names[n])
+    for (n = 1; n in names; n++) {
+      if (text[names[n]] ~ "type performance/readdir-ahead" && sub(" " names[n], " " children[names[n]], text[name]))
+        names[n] = children[names[n]]
+      write(names[n])
+    }
     print text[name]
   }
   BEGIN { RS = "" }
+  { sub("\\n    option decommissioned-bricks [^\\n]*", "") }
   { text[$2] = $0; children[$2] = match($0, "\\n    subvolumes [^\\n]*") ? substr($0, RSTART + 16, RLENGTH - 16) : "" }
   END { write(part) }`;
 

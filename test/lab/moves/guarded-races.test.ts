@@ -7,12 +7,15 @@ import { triedDistributions } from '../machinery/tried-distributions.ts';
 import type { MortarLab } from '../mortar.ts';
 import {
   brickOf,
+  capability,
   createGuarded,
+  defaultAcl,
   doubtfulIn,
   type GuardedVolume,
   guardedPrelude,
   guardedVolumes,
   listOpenMoves,
+  ownAcl,
   resultIn,
   startGuardedLab,
 } from './guarded-volumes.ts';
@@ -22,12 +25,6 @@ import type { Race } from './races-inside.ts';
 const racesPerVolume = wantsAllCases() ? 125 : 15;
 /** Of 1,000. */
 const mostDamaged = 15;
-
-/** User 1234 may read. In the ACL of `own`, the group may not, although the mode says so. */
-const defaultAcl =
-  '0x0200000001000700ffffffff02000500d204000004000500ffffffff10000500ffffffff20000500ffffffff';
-const ownAcl = '0x0200000001000600ffffffff020004006300000004000000ffffffff10000400ffffffff20000000ffffffff';
-const capability = '0x0100000200200000000000000000000000000000';
 
 const specialFiles = `mkdir -m 755 same; for kind in inherited own able sparse linked open; do
     file=$(named same $kind 0); head -c 2M /dev/urandom >$file; chown 7:1234 $file; chmod 640 $file; eval $kind=$file

@@ -24,6 +24,13 @@ export const guardedVolumes: readonly GuardedVolume[] = [
   { name: 'parts', shape: 'disperse 3 redundancy 1', from: all, to: all },
 ];
 
+/** User 1234 may read. In the ACL of `own`, the group may not, although the mode says so. */
+export const defaultAcl =
+  '0x0200000001000700ffffffff02000500d204000004000500ffffffff10000500ffffffff20000500ffffffff';
+export const ownAcl =
+  '0x0200000001000600ffffffff020004006300000004000000ffffffff10000400ffffffff20000000ffffffff';
+export const capability = '0x0100000200200000000000000000000000000000';
+
 export function brickOf({ name, slot }: GuardedVolume, side: 'from' | 'to'): string {
   return `${slot ?? (side === 'from' ? '/bricks/b1' : '/bricks/b2')}/${name}-${side}`;
 }
@@ -39,10 +46,16 @@ export function startGuardedLab(name: string, distribution: Distribution): Promi
   return startMortarLab({ name: `${name}-${distribution}`, distribution, servers: 3, disks: 3, binds });
 }
 
-export async function createGuarded(mortar: MortarLab, volumes: readonly GuardedVolume[]): Promise<void> {
+export async function createGuarded(
+  mortar: MortarLab,
+  volumes: readonly GuardedVolume[],
+  filledMebibytes = 400,
+): Promise<void> {
   const { lab } = mortar;
   await Promise.all(
-    lab.servers.map((server) => server.sh('fallocate -l 400M /bricks/b1/filler; sync -f /bricks/b1')),
+    lab.servers.map((server) =>
+      server.sh(`fallocate -l ${1 + filledMebibytes}M /bricks/b1/filler; sync -f /bricks/b1`),
+    ),
   );
   for (const volume of volumes) {
     const { name, shape } = volume;
@@ -61,7 +74,8 @@ export async function createGuarded(mortar: MortarLab, volumes: readonly Guarded
 
 /**
  * For the first server. `remount` mounts the volume again and enters it. `named DIRECTORY START N` prints a path that belongs on subvolume
- * N. `misplace PATH` renames a file of the first subvolume to such a path of the second, and prints that. `move PATH…` prints a BatchResult.
+ * N. `misplace PATH` renames a file of the first subvolume to such a path of the second, and prints that. `move NAME…` moves one
+ * file for `$need`, and prints a BatchResult.
  */
 export function guardedPrelude(volume: GuardedVolume): string {
   const { name } = volume;
@@ -79,7 +93,7 @@ export function guardedPrelude(volume: GuardedVolume): string {
       printf '{"task":"move-files","input":{"id":"test","volume":"${name}","volumeId":"%s","brick":"${brickOf(volume, 'from')}",' \\
         "$(sed -n 's/^volume-id=//p' /var/lib/glusterd/vols/${name}/info)"
       printf '"storeDirectory":"/var/lib/glusterd","stateDirectory":"/var/lib/mortar/privileged","permit":"/",'
-      printf '"need":"space","isLenient":false,"coldMs":0,"files":[%s]}}\\n' "$(printf '"%s",' "$@" | sed 's/,$//')"
+      printf '"need":"%s","isLenient":false,"coldMs":0,"files":[[%s]]}}\\n' "\${need:-space}" "$(printf '"%s",' "$@" | sed 's/,$//')"
     }
     move() { request "$@" | /usr/lib/mortar/bin/node /usr/lib/mortar/reader.mjs; }`;
 }

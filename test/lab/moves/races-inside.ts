@@ -87,7 +87,9 @@ async function move(files: string[]): Promise<void> {
     const reader = spawn(process.execPath, ['/usr/lib/mortar/reader.mjs'], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
-    reader.stdin.end(`${JSON.stringify({ ...request, input: { ...request.input, files: rest } })}\n`);
+    reader.stdin.end(
+      `${JSON.stringify({ ...request, input: { ...request.input, files: rest.map((path) => [path]) } })}\n`,
+    );
     const [line = ''] = await Array.fromAsync(createInterface({ input: reader.stdout }));
     const { result } = JSON.parse(line);
     if (!(result?.handled > 0)) throw new Error(line);

@@ -1,4 +1,4 @@
-// Runs the rebalances of this server's bricks in the background, and settles each interrupted move to one of them.
+// Runs the moves off this server's bricks in the background, and settles each interrupted move to one of them.
 import { join } from 'node:path';
 import { Type } from 'typebox';
 import { present } from '../../../../shared/lib/assert.ts';
@@ -14,7 +14,7 @@ import {
   mostMoveMessageChars,
   type UnsettledMove,
 } from '../../../../shared/model/report/moves.ts';
-import { isOptionOn } from '../../../../shared/model/volume/volume.ts';
+import { isOptionOn, leavingOption } from '../../../../shared/model/volume/volume.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
 import { unlessMissing, writeFileDurably } from '../../../../shared/runtime/files.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
@@ -22,13 +22,17 @@ import { openStateFile } from '../../host/state-file.ts';
 import type { JobTools } from '../../jobs/job.ts';
 import type { WithRunner } from '../../jobs/runner.ts';
 import { stampFileOf } from '../crash/stamp.ts';
-import { type Applied, refused, type Verb } from '../verb.ts';
+import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
 import { readDoubts } from './doubtful-files.ts';
+import { emptyBrick } from './empty-brick.ts';
+import { createFilterKeeper } from './leaving-mark.ts';
+import type { Mover } from './move-pass.ts';
 import { relieveBrick } from './relieve-brick.ts';
 import { hasOpenMove } from './stamp-modes.ts';
 
-type Move = Pick<BrickMove, 'id' | 'volume' | 'volumeId' | 'path'>;
+type Move = Pick<BrickMove, 'id' | 'volume' | 'volumeId' | 'path'> &
+  Pick<StepOf<'rebalance'>, 'isEmptying' | 'takesBusy'>;
 
 export interface Moves {
   /** The newest rebalance of the brick at `path`. */
@@ -73,11 +77,13 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
     keyOf: ({ path }) => path,
     run: settle,
   });
+  const keepFilter = createFilterKeeper(edges);
   const unsettled = new Map<string, UnsettledMove>();
   const stored = (path: string): BrickMove => present(jobs.resultOf(path), 'the move of a brick');
 
   async function run(move: Move, tools: JobTools<BrickMove>): Promise<BrickMove> {
     const { id, volume, volumeId, path: brick } = move;
+    const task = { ...places, volume, volumeId, brick };
     const permit = join(permits, filesystem.randomName());
     const withdraw = () =>
       filesystem.rm(permit, { force: true }).catch(warnOfFailure(log, 'cannot stop a move'));
@@ -85,11 +91,11 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
     await writeFileDurably(filesystem, permit, '', { mode: 0o600 });
     tools.signal.addEventListener('abort', withdraw);
     try {
-      const message = await relieveBrick({
+      const mover: Mover = {
         ...{ ...tools, brick, volumeId },
         async moveBatch(batch) {
           tools.signal.throwIfAborted();
-          const input = { ...batch, ...places, id, volume, volumeId, brick, permit };
+          const input = { ...batch, ...task, id, permit };
           // With a signal of its own, it settles its file after a stop.
           const limits = { timeoutMs: 7 * dayMs, unit, signal: AbortSignal.any([]) };
           const result = await tools.runTask('move-files', input, limits);
@@ -102,8 +108,19 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
           });
           return result;
         },
+      };
+      const say = (message: string): BrickMove => ({
+        ...stored(brick),
+        message: message.slice(0, mostMoveMessageChars),
       });
-      return { ...stored(brick), status: 'done', message: message.slice(0, mostMoveMessageChars) };
+      if (!move.isEmptying) return { ...say(await relieveBrick(mover)), status: 'done' };
+      const left = await emptyBrick({
+        ...mover,
+        takesBusy: move.takesBusy === true,
+        handOver: (what) => tools.runTask('hand-over', { ...task, what }, { timeoutMs: 7 * dayMs, unit }),
+        say: (message) => jobs.setResult(brick, say(message)),
+      });
+      return { ...say(left), status: left === '' ? 'done' : 'failed' };
     } finally {
       await withdraw();
     }
@@ -146,13 +163,16 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
       await jobs.stop(move.path);
       const last = jobs.resultOf(move.path);
       const counts = last?.id === move.id ? last : { files: 0, bytes: 0, failures: 0 };
-      await jobs.setResult(move.path, { ...counts, ...move, status: 'running', message: '' });
+      const { isEmptying: _, takesBusy: __, ...named } = move;
+      await jobs.setResult(move.path, { ...counts, ...named, status: 'running', message: '' });
       jobs.start(move);
     },
 
     stop: jobs.stop,
 
     async withMoves(gluster) {
+      const isAnyLeaving = gluster.volumes.some(({ options }) => leavingOption in options);
+      await keepFilter(gluster.version, isAnyLeaving).catch(warnOfFailure(log, 'cannot mark leaving bricks'));
       const exists = ({ volumeId }: Pick<Move, 'volumeId'>) =>
         gluster.volumes.some(({ id }) => id === volumeId);
       const moves = jobs.results().filter(exists).slice(0, mostEntries).map(withJob);
@@ -198,7 +218,22 @@ export const rebalance: Verb<'rebalance', { moves: Moves }> = {
       return refused(`features.ctime of ${volume} is off, so changes during a move would go unnoticed`);
     if (id === undefined || path === undefined || !found.volume.bricks.some((brick) => brick.path === path))
       return refused(`${path} is not a brick of ${volume}`);
-    await edges.moves.start({ id, volume, volumeId, path });
+    const { isEmptying, takesBusy } = step;
+    if (isEmptying) {
+      const leaving = found.volume.options[leavingOption];
+      if (leaving === undefined) return refused(`no subvolume of ${volume} is leaving`);
+      // By now all servers have the filter, so this gives clients the mark.
+      const marked = await applyChange(['volume', 'set', volume, leavingOption, leaving], '', edges);
+      if (marked.kind !== 'applied') return marked;
+    }
+    await edges.moves.start({
+      id,
+      volume,
+      volumeId,
+      path,
+      ...(isEmptying && { isEmptying }),
+      ...(takesBusy && { takesBusy }),
+    });
     return { kind: 'begun', message: `started to move files off ${path}` };
   },
 };

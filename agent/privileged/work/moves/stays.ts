@@ -7,14 +7,21 @@ const reasons = {
   placed: 'the layout has them here',
   large: 'they do not fit on the subvolume that the layout has for them',
   linked: 'they have hard links',
+  crowded: 'they have too many hard links for the record of a move',
   open: 'they are open or locked',
   recent: 'they have just changed',
   touched: 'a client changed them during their move',
-  marked: 'they have a pending heal, or the sticky bit',
+  healing: 'they have a pending heal',
+  marked: 'an earlier move of them was interrupted',
   failed: 'GlusterFS has not moved them',
 } as const;
 
 export type Stay = keyof typeof reasons;
+
+/** Whether that reason ends by itself, or when a program ends. */
+export function isPassing(stay: Stay): boolean {
+  return ['open', 'recent', 'touched', 'healing'].includes(stay);
+}
 
 /** For each reason, with the path of the first such file. */
 export type Stays = { readonly [S in Stay]?: { files: number; bytes: number; example: string } };

@@ -1,27 +1,23 @@
 // Gives each directory a layout with the new bricks, from one mount. That saves the crawl of GlusterFS by all servers. It can end at any
 // point, because old and new layouts work side by side.
 import { readFileSync } from 'node:fs';
-import { lstat } from 'node:fs/promises';
 import { MortarError } from '../../../../../shared/lib/errors.ts';
-import { dayMs, minuteMs } from '../../../../../shared/lib/time.ts';
-import { mapAtMost } from '../../../../../shared/runtime/map-at-most.ts';
+import { dayMs } from '../../../../../shared/lib/time.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
 import { attribute, layoutShareIn } from '../../../brick/attributes.ts';
 import { asUuid, rootGfid } from '../../../brick/handles.ts';
 import { setAttribute } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
+import { directoriesPerBatch, fixDirectories } from '../../../mount/fix-directories.ts';
 import { asGluster, type MountSpec, withMount } from '../../../mount/mount.ts';
 import type { WholeGraph } from '../../../mount/volume-graph.ts';
 import { graphOf, type Pool, patiently } from './pool.ts';
 
 const wholeLayout = '000000010000000000000000ffffffff';
-const [callsAtOnce, pathsPerCall] = [6, 50];
-const pathsPerBatch = 4 * callsAtOnce * pathsPerCall;
 /** Enough for a brick that restarts. After a longer fault, the plan waits for the gates of a fix-layout. */
 const mostAttempts = 6;
 /** Shares are rounded, and some filesystems vary in size. */
 const shareTolerance = 1.01;
-const isGone = /: (No such file or directory|Stale file handle)$/;
 
 /** GlusterFS omits it while a volume has one subvolume. Clients would then give the root a new layout, and reset its permissions. */
 export async function giveRootLayout(pool: Pool, brick: string): Promise<void> {
@@ -42,7 +38,8 @@ export async function fixLayouts(
   gfids: Iterator<string, undefined>,
   report: (done: number) => Promise<void>,
 ): Promise<void> {
-  const next = (): string[] => Array.from({ length: pathsPerBatch }, () => gfids.next().value ?? []).flat();
+  const next = (): string[] =>
+    Array.from({ length: directoriesPerBatch }, () => gfids.next().value ?? []).flat();
   let [batch, done] = [next(), 0];
   await patiently(mostAttempts, () =>
     withFixer(pool, async (fixAll) => {
@@ -77,11 +74,7 @@ async function withFixer(
       const state = readFileSync(`${root}/.meta/graphs/active/${part}/private`, 'utf8');
       if (/^subvolume_status.*= 0$/m.test(state))
         throw new MortarError('command-failed', 'the mount has not reached all subvolumes');
-      const paths = gfids.map((gfid) => (gfid === rootGfid ? root : `${root}/.gfid/${asUuid(gfid)}`));
-      const calls = Math.max(callsAtOnce, Math.ceil(paths.length / pathsPerCall));
-      await mapAtMost(callsAtOnce, [...Map.groupBy(paths, (_, at) => at % calls).values()], fix);
-      // After the end of the mount, every directory seems to be deleted.
-      await lstat(root);
+      await fixDirectories(root, gfids);
     }),
   );
 }
@@ -96,20 +89,6 @@ async function plannedGraph(pool: Pool): Promise<WholeGraph> {
   )
     return graph;
   throw new MortarError('conflict', 'the volume has other bricks than planned');
-}
-
-/** With a program, because this one makes only one call at a time. */
-async function fix(paths: readonly string[]): Promise<void> {
-  const args = ['-n', 'distribute.fix.layout', '-v', 'yes', '-h', ...paths];
-  const { code, stderr } = await runCommand({
-    file: 'setfattr',
-    args,
-    timeoutMs: 30 * minuteMs,
-    maxOutputBytes: 65_536,
-  });
-  const problem = stderr.split('\n').find((line) => line !== '' && !isGone.test(line));
-  if (problem !== undefined || code === null)
-    throw new MortarError('command-failed', problem ?? 'setfattr was stopped');
 }
 
 /** GlusterFS also reports success if it has skipped a directory. A brick has the same share in all new layouts. */

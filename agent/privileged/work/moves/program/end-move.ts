@@ -1,6 +1,6 @@
 // The two ends of a move, which leave one live copy of its file. Each may be killed at any line and run again, and does nothing if
 // GlusterFS has come to that end itself.
-import { chmod, link, rm, truncate } from 'node:fs/promises';
+import { chmod, link, truncate } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { present } from '../../../../../shared/lib/assert.ts';
@@ -17,6 +17,7 @@ import { attributeOf, removeAttribute, setAttribute } from '../../../brick/syste
 import { pathOfDirectory } from '../../../brick/tree.ts';
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import { linkMode } from './file-state.ts';
+import { removeNames } from './hard-links.ts';
 import { type Copies, isLive } from './judge-copies.ts';
 import { changeCopies, modeOf, onEach } from './move-copies.ts';
 import type { MoveWork } from './move-mounts.ts';
@@ -31,6 +32,7 @@ export async function undoMove(record: MoveRecord, work: MoveWork): Promise<void
   }
   await changeCopies(destination, { gfid }, work, (copy) => modeOf(copy) !== linkMode, demote);
   await emptyLinkFile(record, work);
+  await removeNames(destination, record.others, record, work);
 }
 
 /** After a crash, its fragments can differ. Their set then accepts no change, and may be unable to heal them. */
@@ -132,22 +134,5 @@ export async function copyBeside(record: MoveRecord, work: MoveWork): Promise<vo
           setAttribute(descriptor, name, value);
       });
     }),
-  );
-}
-
-/** Removes `name` from each brick of the subvolume on which it belongs to the moving file. */
-export function removeName(
-  subvolume: string,
-  name: string,
-  record: MoveRecord,
-  work: MoveWork,
-): Promise<void> {
-  const isIt = (copy: Copy): boolean => hasGfid(copy, record.gfid);
-  return changeCopies(
-    subvolume,
-    { path: placeIn(record, name) },
-    work,
-    isIt,
-    (copy) => isIt(copy) && rm(placeOf(copy), { force: true }),
   );
 }

@@ -1,6 +1,6 @@
-// The task that lists the files of a brick in the order in which they move: for space the largest first, and for inodes the smallest.
+// The task that lists the files of a brick in the order in which they move: the largest first, or for inodes the smallest.
 import { hasLinkMode } from '../../../brick/attributes.ts';
-import { type Entry, isFile, pathOf, textOf } from '../../../brick/entry.ts';
+import { type Entry, isDirectory, isFile, pathOf, textOf } from '../../../brick/entry.ts';
 import { isOwnEntry } from '../../../brick/own-entries.ts';
 import { openTree } from '../../../brick/tree.ts';
 import type { Need } from './judge-room.ts';
@@ -18,8 +18,8 @@ export interface Listing {
   readonly after: Rank | null;
 }
 
-/** A text of `pathText`, relative to the brick. */
-export type Candidate = string;
+/** All names of a file, as texts of `pathText` relative to the brick. */
+export type Candidate = readonly string[];
 
 const mostFiles = 20_000;
 const mostChars = 2_000_000;
@@ -34,30 +34,38 @@ export function findMovable({ brick, volumeId, need, after }: Listing): {
   files: Candidate[];
   next: Rank | null;
 } {
-  const found: (Rank & { readonly path: string })[] = [];
+  const found: (Rank & { readonly paths: string[] })[] = [];
+  const linked = new Map<number, string[]>();
   let next: Rank | null = null;
   const rankOf = ({ status: { usedBytes, inode } }: Entry): Rank => ({
-    weight: need === 'space' ? usedBytes : -usedBytes,
+    weight: need === 'inodes' ? -usedBytes : usedBytes,
     inode,
   });
   function trim(): void {
     found.sort(compare);
     let chars = 0;
-    const end = found.findIndex(({ path }, at) => {
-      chars += path.length;
+    const end = found.findIndex(({ paths }, at) => {
+      for (const path of paths) chars += path.length;
       return at === mostFiles || chars > mostChars;
     });
     if (end <= 0) return;
-    found.length = end;
+    for (const { inode } of found.splice(end)) linked.delete(inode);
     const { weight = 0, inode = 0 } = found.at(-1) ?? {};
     next = { weight, inode };
   }
-  for (const entry of openTree(brick, volumeId).walk({ skips: isOwnEntry, onUnreadable() {} })) {
-    if (!isFile(entry) || hasLinkMode(entry) || (need === 'space' && entry.status.size === 0)) continue;
+  const isWanted = (entry: Entry): boolean =>
+    need === 'all' ? !isDirectory(entry) : isFile(entry) && (need === 'inodes' || entry.status.size > 0);
+  const skips = (entry: Entry): boolean => need !== 'all' && isOwnEntry(entry);
+  for (const entry of openTree(brick, volumeId).walk({ skips, onUnreadable() {} })) {
+    if (!isWanted(entry) || hasLinkMode(entry)) continue;
     const rank = rankOf(entry);
+    if (linked.get(rank.inode)?.push(textOf(pathOf(entry)))) continue;
     if ((after !== null && compare(rank, after) <= 0) || (next !== null && compare(rank, next) > 0)) continue;
-    if (found.push({ ...rank, path: textOf(pathOf(entry)) }) > 2 * mostFiles) trim();
+    const paths = [textOf(pathOf(entry))];
+    // The handle is its second name.
+    if (entry.status.links > 2) linked.set(rank.inode, paths);
+    if (found.push({ ...rank, paths }) > 2 * mostFiles) trim();
   }
   trim();
-  return { files: found.map(({ path }) => path), next };
+  return { files: found.map(({ paths }) => paths), next };
 }

@@ -8,7 +8,8 @@ export interface Room {
   readonly freeInodes: number;
 }
 
-export type Need = 'space' | 'inodes';
+/** `all` is that of a subvolume that leaves. */
+export type Need = 'space' | 'inodes' | 'all';
 
 /** Half of the gains for which the coordinator plans a rebalance, so that a finished one is not planned again. */
 const [nearShare, nearInodeShare] = [0.01, 0.1];
@@ -54,6 +55,7 @@ export function fits(
   { need, isLenient }: { readonly need: Need; readonly isLenient: boolean },
 ): boolean {
   const after = freeShare({ ...destination, freeBytes: destination.freeBytes - bytes });
+  if (need === 'all') return after > nearShare && inodeShare(destination) > nearShare;
   if (need === 'inodes')
     return inodeShare(destination) > inodeShare(source) && after > Math.min(leastShare, freeShare(source));
   // At this gain both would be equally full. A lenient move may leave the destination with half of it.

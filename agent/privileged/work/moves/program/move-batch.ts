@@ -5,20 +5,28 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../../../shared/lib/assert.ts';
 import { MortarError, systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { systemClock } from '../../../../../shared/runtime/clock.ts';
-import { attribute, gfidIn, isPending, markAttributes } from '../../../brick/attributes.ts';
-import { withEntry } from '../../../brick/entries/open-entry.ts';
+import {
+  attribute,
+  gfidIn,
+  hasLinkMode,
+  isHalfMoved,
+  isPending,
+  markAttributes,
+} from '../../../brick/attributes.ts';
+import { isSameInode, withEntry } from '../../../brick/entries/open-entry.ts';
 import { lettersOfText } from '../../../brick/entry.ts';
 import { attributeOf } from '../../../brick/system-calls.ts';
+import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
 import { readStore, readStoredOption } from '../../../gluster/read-store.ts';
-import { atPath, type Copy, withOwn } from '../../copies/executor/copy.ts';
+import { atPath, type Copy, withMounted, withOwn } from '../../copies/executor/copy.ts';
 import { expectClosed } from '../../copies/executor/open-clients.ts';
 import { Leave } from '../../copies/executor/results.ts';
 import { addStays, type Stay, type Stays, staysOf } from '../stays.ts';
-import { linkMode } from './file-state.ts';
 import type { Candidate } from './find-movable.ts';
 import { describeShortfall, fits, type Need, needOf, type Room, withFiles } from './judge-room.ts';
 import { moveFile } from './move-file.ts';
 import { type MoveTask, type MoveWork, withDestination, withMoveWork } from './move-mounts.ts';
+import type { Name } from './move-record.ts';
 import { readRooms } from './read-rooms.ts';
 import { settleLeft } from './settle-move.ts';
 
@@ -28,6 +36,7 @@ export interface Batch extends MoveTask {
   readonly permit: string;
   readonly files: readonly Candidate[];
   readonly need: Need;
+  /** Larger files move too. Off a subvolume that leaves, so do those in use. */
   readonly isLenient: boolean;
   /** A file stays if it has changed within this time. */
   readonly coldMs: number;
@@ -56,7 +65,8 @@ const lazyRests = 2;
 const lockAttempts = 60;
 
 export function moveBatch(batch: Batch): Promise<BatchResult> {
-  return withMoveWork(batch, async (work) => {
+  const isEmptying = batch.need === 'all';
+  return withMoveWork({ ...batch, isForced: isEmptying && batch.isLenient }, async (work) => {
     const { volumes } = await readStore({ ...work, clock: systemClock }, work.storeDirectory);
     const { dataBricks } = present(
       volumes.find(({ id }) => id === batch.volumeId),
@@ -65,28 +75,30 @@ export function moveBatch(batch: Batch): Promise<BatchResult> {
     const isStopped = (): boolean => !existsSync(batch.permit);
     const isLazy = async () =>
       (await readStoredOption(batch.volume, 'cluster.rebal-throttle', work)) === 'lazy';
-    // A file that has come here must not leave before its move is settled.
-    if (batch.files.length === 0) await withLock(work.own.subvolume, isStopped, work, async () => true);
+    // A file that has come here must not leave before its move is settled, and no move can be settled without its source.
+    for (const subvolume of isEmptying ? subvolumesIn(work.graph) : [work.own.subvolume])
+      if (batch.files.length === 0) await withLock(subvolume, isStopped, work, async () => true);
     const rooms = await readRooms(dataBricks, work);
     const judge = <T>(question: (own: Room, all: Room[]) => T): T =>
       question(roomOf(work.own.subvolume, rooms), [...rooms.values()]);
+    const needNow = (): Need | null => (isEmptying ? 'all' : judge(needOf));
     const sums = { handled: 0, files: 0, bytes: 0, stays: {} as Stays };
     const endsAt = performance.now() + batchMs;
-    for (const path of batch.files) {
-      if (isStopped() || judge(needOf) !== batch.need || performance.now() > endsAt) break;
+    for (const [path = '', ...links] of batch.files) {
+      if (isStopped() || needNow() !== batch.need || performance.now() > endsAt) break;
       const beganAt = performance.now();
       await withOwn(atPath(path), work, async (source) => {
         const bytes = Number(source.stats.blocks) * 512 * dataBricks;
-        const result = await tryFile({ source, bytes, rooms, isStopped }, batch, work);
+        const result = await tryFile({ source, links, bytes, rooms, isStopped }, batch, work);
         if (result === 'moved') [sums.files, sums.bytes] = [sums.files + 1, sums.bytes + bytes];
         else if (result !== null) sums.stays = addStays(sums.stays, staysOf(result, path, bytes));
       });
       sums.handled += 1;
       const restsUntil = performance.now() + lazyRests * (performance.now() - beganAt);
-      while (performance.now() < restsUntil && judge(needOf) !== null && !isStopped() && (await isLazy()))
+      while (performance.now() < restsUntil && needNow() !== null && !isStopped() && (await isLazy()))
         await sleep(Math.min(1_000, restsUntil - performance.now()));
     }
-    return { ...sums, need: judge(needOf), shortfall: judge(describeShortfall) };
+    return { ...sums, need: needNow(), shortfall: judge(describeShortfall) };
   });
 }
 
@@ -94,34 +106,42 @@ function roomOf(subvolume: string, rooms: Rooms): Room {
   return present(rooms.get(subvolume), 'the room of a subvolume');
 }
 
+interface Trial {
+  readonly source: Copy;
+  /** The paths of its hard links. */
+  readonly links: readonly string[];
+  readonly bytes: number;
+  readonly rooms: Rooms;
+  isStopped(): boolean;
+}
+
 /** Null if it is no file of this subvolume any more. */
 async function tryFile(
-  { source, bytes, rooms, isStopped }: { source: Copy; bytes: number; rooms: Rooms; isStopped(): boolean },
+  { source, links, bytes, rooms, isStopped }: Trial,
   batch: Batch,
   work: MoveWork,
 ): Promise<'moved' | Stay | null> {
   const { stats, status, attributes, path } = source;
-  if (!stats.isFile() || (status.mode & 0o7777) === linkMode || gfidIn(attributes) === null) return null;
+  const isOfKind = batch.need === 'all' ? !stats.isDirectory() : stats.isFile();
+  if (!isOfKind || hasLinkMode(source) || gfidIn(attributes) === null) return null;
   const destination = await subvolumeFor(path, work);
   if (destination === null || !rooms.has(destination)) return 'failed';
   if (destination === work.own.subvolume) return 'placed';
   // The handle is its second name.
-  if (status.links > 2) return 'linked';
-  if (Date.now() - Number(stats.ctimeMs) < batch.coldMs) return 'recent';
-  const hasHeal = Object.keys(attributes).some(
-    (name) => markAttributes.test(name) && isPending(attributes, name),
-  );
-  if (hasHeal || status.mode & linkMode) return 'marked';
+  if (status.links > 2 && batch.need !== 'all') return 'linked';
+  if (Date.now() - Number(stats.ctimeMs) < batch.coldMs && !work.isForced) return 'recent';
+  if (Object.keys(attributes).some((name) => markAttributes.test(name) && isPending(attributes, name)))
+    return 'healing';
+  if (isHalfMoved(source)) return 'marked';
   if (!fits(bytes, roomOf(work.own.subvolume, rooms), roomOf(destination, rooms), batch)) return 'large';
-  if (await isOpen(source)) return 'open';
-  const parent = await withOwn(atPath(posix.dirname(path)), work, (directory) =>
-    gfidIn(directory.attributes),
-  );
-  if (parent === null) return null;
+  if (!work.isForced && (await isOpen(source))) return 'open';
+  const [name, ...others] = await namesAt([path, ...links], source, work);
+  if (name === undefined || others.length !== links.length) return 'touched';
+  if (status.links > links.length + 2) return 'linked';
   await Promise.all(
     [destination, work.own.subvolume].flatMap(work.bricksOf).map(({ client }) => work.rootOf(client)),
   );
-  const move = { id: batch.id, source, parent, destination, isStopped };
+  const move = { id: batch.id, source, names: [name, ...others] as const, destination, isStopped };
   const result = await withLock(destination, isStopped, work, () => moveFile(move, work));
   if (result !== 'moved') return result;
   rooms.set(work.own.subvolume, withFiles(roomOf(work.own.subvolume, rooms), -1, bytes));
@@ -146,10 +166,28 @@ async function withLock<T>(
   return null;
 }
 
-/** That which the layout selects. Null if the directory is gone, or if the name is too long for the question. */
-async function subvolumeFor(path: string, { graph, rootOf }: MoveWork): Promise<string | null> {
+/** Of those `paths` that lead to `source`. */
+async function namesAt(paths: readonly string[], source: Copy, work: MoveWork): Promise<Name[]> {
+  const names: Name[] = [];
+  for (const path of paths) {
+    const parent = await withOwn(atPath(posix.dirname(path)), work, ({ attributes }) => gfidIn(attributes));
+    const isIt = await withEntry(work.brick, path, async ({ stats }) => isSameInode(stats, source.stats));
+    if (parent !== null && isIt) names.push({ parent, name: posix.basename(path) });
+  }
+  return names;
+}
+
+/** That which the layout selects. Null if the directory is gone. */
+async function subvolumeFor(path: string, work: MoveWork): Promise<string | null> {
+  const { graph, rootOf, own } = work;
   const name = attribute.hashedSubvolume + lettersOfText(posix.basename(path));
-  if (name.length > 255) return null;
+  if (name.length > 255) {
+    // No attribute can have that name, but a lookup puts a link file there.
+    const has = (part: string) => withMounted(part, { path }, work, () => true);
+    await has(graph.distribute);
+    for (const other of subvolumesIn(graph)) if (other !== own.subvolume && (await has(other))) return other;
+    return own.subvolume;
+  }
   const hex = await withEntry(await rootOf(graph.distribute), posix.dirname(path), async ({ descriptor }) =>
     attributeOf(descriptor, name),
   ).catch((error: unknown) => {

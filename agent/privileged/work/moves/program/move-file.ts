@@ -1,57 +1,64 @@
 // Moves one file of the local brick to the subvolume that its name selects. The caller has the lock of that destination.
 import { randomUUID } from 'node:crypto';
-import { chmod, chown, link } from 'node:fs/promises';
-import { posix } from 'node:path';
+import { chmod, chown, open } from 'node:fs/promises';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { mostShownPathChars } from '../../../../../shared/model/report/moves.ts';
 import { attribute, gfidIn, isLinkFile } from '../../../brick/attributes.ts';
-import { withEntry, withPlace } from '../../../brick/entries/open-entry.ts';
+import { withEntry } from '../../../brick/entries/open-entry.ts';
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import type { Stay } from '../stays.ts';
 import { closedAcl, readContent } from './file-state.ts';
+import { addName, addOtherNames, pinOf, prepareSource } from './hard-links.ts';
 import { judgeWatch } from './judge-watch.ts';
-import { type MoveWork, syncBricks } from './move-mounts.ts';
-import { type MoveRecord, placeIn, writeRecord } from './move-record.ts';
+import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
+import { type MoveRecord, type Name, placeIn, writeRecord } from './move-record.ts';
+import { moveSpecial } from './move-special.ts';
 import { noteMove, settleMove } from './settle-move.ts';
-import { type Migration, takeSample, watchMove } from './watch-move.ts';
+import { type Migration, takeSample, watchMove, withOneMoreLink } from './watch-move.ts';
 
 export interface FileMove {
   readonly id: string;
   readonly source: Copy;
-  /** The gfid of its directory. */
-  readonly parent: string;
+  /** First that of `source`, then its hard links. */
+  readonly names: readonly [Name, ...Name[]];
   readonly destination: string;
   isStopped(): boolean;
 }
 
 export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' | Stay> {
-  const { id, source, parent, destination, isStopped } = move;
+  const { id, source, destination, isStopped } = move;
+  const [name, ...others] = move.names;
   const first = takeSample(source.descriptor);
-  const gfid = gfidIn(source.attributes) ?? '';
+  const { onDisk: _, ...state } = first;
+  const recordOf = (content: string): MoveRecord => ({
+    ...{ move: id, gfid: gfidIn(source.attributes) ?? '', ...name, others },
+    ...{ path: source.path.slice(-mostShownPathChars), isSpecial: !source.stats.isFile() },
+    ...{ source: work.own.subvolume, destination, state, content },
+    pin: `.mortar-pin-${randomUUID()}`,
+    capability: attributeOf(source.descriptor, attribute.capability),
+  });
+  if (!source.stats.isFile()) {
+    const record = recordOf('');
+    return (await writeRecord(record, work)) ? moveSpecial(record, { source, first }, work) : 'crowded';
+  }
+  const part = others.length > 0 ? withoutOwn : work.graph.distribute;
   // This lookup makes the link file.
-  const result = await withEntry(await work.rootOf(work.graph.distribute), source.path, async (mounted) => {
+  const result = await withEntry(await work.rootOf(part), source.path, async (mounted) => {
     const content = await readContent(mounted.pinned, isStopped).catch((error: unknown) =>
       systemCodeOf(error) === 'EIO' ? undefined : Promise.reject(error),
     );
     if (content === undefined) return 'failed';
-    if (content === null || judgeWatch([first, takeSample(source.descriptor)]).isTouched) return 'touched';
-    const { onDisk: _, ...state } = first;
-    const record: MoveRecord = {
-      ...{
-        move: id,
-        gfid,
-        parent,
-        name: posix.basename(source.path),
-        path: source.path.slice(-mostShownPathChars),
-      },
-      ...{ source: work.own.subvolume, destination, state, content },
-      pin: `.mortar-pin-${randomUUID()}`,
-      capability: attributeOf(source.descriptor, attribute.capability),
-    };
+    const { isTouched } = judgeWatch([first, takeSample(source.descriptor)]);
+    if (content === null || (isTouched && !work.isForced)) return 'touched';
+    const record = recordOf(content);
     if (!(await prepareLinkFile(record, source, work))) return 'failed';
-    await addPin(record, work);
-    const migration = await watchMove({ source, mounted, first }, isStopped, work);
+    if (!(await writeRecord(record, work))) return 'crowded';
+    await using held = new AsyncDisposableStack();
+    if (!(await addPin(record, held, work))) return settleMove(record, work).then(() => 'failed' as const);
+    const watched = { source, mounted, part, first: others.length > 0 ? withOneMoreLink(first) : first };
+    const migration = await watchMove(watched, isStopped, work);
+    await held.disposeAsync();
     if (migration.isDoubtful && !migration.isDeleted) await noteMove(record, 'touched', work);
     const witness = { ...migration, mend: (home: string) => mend(record, migration, home, work) };
     if (await settleMove(record, work, witness)) return 'moved';
@@ -78,14 +85,18 @@ async function prepareLinkFile(record: MoveRecord, source: Copy, work: MoveWork)
   return isPrepared === true;
 }
 
-/** Resolves when record and pin are durable. With a quota, bricks accept no link in a directory that clients cannot reach. */
-async function addPin(record: MoveRecord, work: MoveWork): Promise<void> {
-  await writeRecord(record, work);
-  const root = await work.rootOf(record.destination);
-  await withPlace(root, placeIn(record), (file) =>
-    withPlace(root, placeIn(record, record.pin), (pin) => link(file, pin)),
-  );
-  await syncBricks(work.bricksOf(record.destination), work);
+/**
+ * Resolves when record and pin are durable; false if a name is in the way. With a quota, bricks accept no link in a directory that clients
+ * cannot reach. No lookup deletes a hard link of the link file while that is open, so `held` gets it.
+ */
+async function addPin(record: MoveRecord, held: AsyncDisposableStack, work: MoveWork): Promise<boolean> {
+  const { destination, gfid, others } = record;
+  await addName(destination, record, pinOf(record), work);
+  if (others.length > 0) held.use(await open(`${await work.rootOf(destination)}/.gfid/${gfid}`));
+  if (!(await addOtherNames(record, work))) return false;
+  await syncBricks(work.bricksOf(destination), work);
+  if (others.length > 0) await prepareSource(record, work);
+  return true;
 }
 
 /** Repeats a chown or chmod that has reached the old copy, and that GlusterFS has then dropped. */

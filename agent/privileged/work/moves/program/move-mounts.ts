@@ -23,6 +23,8 @@ export interface MoveTask {
   readonly brick: string;
   readonly storeDirectory: string;
   readonly stateDirectory: string;
+  /** Lets GlusterFS move files while clients write them. */
+  readonly isForced?: boolean;
 }
 
 export interface MoveWork extends MountWork, MoveTask, Pick<StateEdges, 'filesystem'> {
@@ -33,6 +35,9 @@ export interface MoveWork extends MountWork, MoveTask, Pick<StateEdges, 'filesys
   /** Ends the mount of `part`, and so each call in it. The next `rootOf` mounts it again. */
   unmount(part: string): Promise<void>;
 }
+
+/** For `rootOf`: the whole volume, with the local subvolume marked as leaving. Only there does GlusterFS move hard links. */
+export const withoutOwn = 'without own';
 
 /** With the PID of a rebalance, bricks accept writes although they are full, and neither log nor count them as those of a client. */
 const usualOptions = [
@@ -52,9 +57,12 @@ export async function withMoveWork<T>(task: MoveTask, use: (work: MoveWork) => P
   const bricksOf = (subvolume: string) => graph.bricks.filter((each) => each.subvolume === subvolume);
   const settings = [
     // With a limit, GlusterFS could choose another destination, or fail after its switch.
-    ...['min-free-disk=0', 'lookup-optimize=off', 'ensure-durability=on'].map(
-      (each) => `${graph.distribute}.${each}`,
-    ),
+    ...[
+      'min-free-disk=0',
+      'lookup-optimize=off',
+      'ensure-durability=on',
+      `force-migration=${task.isForced ? 'on' : 'off'}`,
+    ].map((each) => `${graph.distribute}.${each}`),
     ...subvolumesIn(graph).flatMap((set) => [
       `${set}.quorum-type=fixed`,
       `${set}.quorum-count=${bricksOf(set).length}`,
@@ -63,9 +71,12 @@ export async function withMoveWork<T>(task: MoveTask, use: (work: MoveWork) => P
   const options = [...usualOptions, ...settings.map((each) => `--xlator-option=${each}`)];
   const mounted = new Map<string, { readonly root: Promise<string> } & AsyncDisposable>();
 
-  function mount(part: string) {
+  function mount(name: string) {
     const mounts = openMounts(runCommand);
-    const added = mounts.add({ source: { volfile: graph.path, part }, options, lifeMs: 7 * dayMs });
+    const mark = `--xlator-option=${graph.distribute}.decommissioned-bricks=${own.subvolume}`;
+    const [part, marks] = name === withoutOwn ? [graph.distribute, [mark]] : [name, []];
+    const source = { volfile: graph.path, part };
+    const added = mounts.add({ source, options: [...options, ...marks], lifeMs: 7 * dayMs });
     return { ...mounts, root: added.then(({ root }) => root) };
   }
 

@@ -4,10 +4,11 @@ import { describeError, MortarError } from '../../../../../shared/lib/errors.ts'
 import type { DoubtfulFile } from '../../../../../shared/model/report/moves.ts';
 import { attribute } from '../../../brick/attributes.ts';
 import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
-import { hasGfid, withMounted } from '../../copies/executor/copy.ts';
+import { withMounted } from '../../copies/executor/copy.ts';
 import { noteDoubt } from '../doubtful-files.ts';
-import { copyBeside, promoteCopy, removeName, undoMove } from './end-move.ts';
+import { copyBeside, promoteCopy, undoMove } from './end-move.ts';
 import { type FileState, lacksData, readContent } from './file-state.ts';
+import { holdersOf, pinOf, removeNames, restoreNames } from './hard-links.ts';
 import { isLive, judgeCopies, judgePin } from './judge-copies.ts';
 import { onEach, statesOn } from './move-copies.ts';
 import {
@@ -18,7 +19,8 @@ import {
   withDestination,
   withMoveWork,
 } from './move-mounts.ts';
-import { dropRecord, type MoveRecord, placeIn, readRecord } from './move-record.ts';
+import { dropRecord, type MoveRecord, namesIn, readRecord } from './move-record.ts';
+import { settleSpecial } from './move-special.ts';
 
 /** What the watcher of the move knows. */
 export interface Witness {
@@ -59,7 +61,7 @@ export async function settleLeft(destination: string, work: MoveWork): Promise<v
     const record = await readRecord(brick, work);
     if (record === null) continue;
     await sleep(orphanMs);
-    await settleMove(record, work);
+    await (record.isSpecial ? settleSpecial : settleMove)(record, work);
   }
 }
 
@@ -85,19 +87,25 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
   if (isLate) await noteMove(record, 'touched', work);
   if (ending === 'undo') await undoMove(record, work);
   else {
+    const mayLackNames = record.others.length > 0 && !moved.every(isLive);
+    if (mayLackNames && (await restoreNames(record, work))) await noteMove(record, 'restored', work);
     const isTaken = await promoteCopy(record, moved, names, work);
+    // Until now, a lookup could delete them again.
+    if (mayLackNames) await restoreNames(record, work);
+    if (ending === 'finish' && old.some(isLive) && (await differs(record, work, []))) ending = 'keep-both';
     if (ending === 'keep-both') await copyBeside(record, work);
     if (isTaken || ending === 'keep-both') await noteMove(record, 'doubled', work);
     // The only copy must be durable before the other one goes.
     if (old.some(isLive)) await syncBricks(work.bricksOf(destination), work);
-    await removeName(source, record.name, record, work);
+    await removeNames(source, namesIn(record), record, work);
   }
+  if (record.others.length > 0) await removeNames(source, [pinOf(record)], record, work);
   const home = ending === 'undo' ? source : destination;
   await witness?.mend(home);
   await restoreCapability(record, home, work);
   await syncBricks([source, destination].flatMap(work.bricksOf), work);
   // Clients can see the pin now, so it does not wait for the comparison.
-  await removeName(destination, record.pin, record, work);
+  await removeNames(destination, [pinOf(record)], record, work);
   if (ending === 'finish' && !isLate && (await differs(record, work)))
     await noteMove(record, 'differs', work);
   await dropRecord(record, work);
@@ -108,9 +116,7 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
 async function namesOf(record: MoveRecord, work: MoveWork): Promise<boolean[]> {
   const { destination, gfid } = record;
   const links = await onEach(destination, { gfid }, work, ({ status }) => status.links);
-  const pins = await onEach(destination, { path: placeIn(record, record.pin) }, work, (copy) =>
-    hasGfid(copy, gfid),
-  );
+  const pins = await holdersOf(destination, pinOf(record), record, work);
   return links.map((count, at) => (count ?? 0) > Number(pins[at]));
 }
 
@@ -145,10 +151,13 @@ function contentOf(record: MoveRecord, work: MoveWork, on = record.destination):
   return withMounted(on, { gfid: record.gfid }, work, ({ pinned }) => readContent(pinned));
 }
 
-/** A file that a client has changed or deleted since cannot be compared. */
-async function differs(record: MoveRecord, work: MoveWork): Promise<boolean> {
+/** In its content or one of `fields`. A file that a client has changed or deleted since cannot be compared. */
+async function differs(
+  record: MoveRecord,
+  work: MoveWork,
+  fields: readonly (keyof FileState)[] = ['mode', 'uid', 'gid', 'mtime', 'attributes'],
+): Promise<boolean> {
   const { destination, gfid, state } = record;
-  const fields = ['mode', 'uid', 'gid', 'mtime', 'attributes'] as const;
   const isSame = (now: FileState | null): boolean => fields.every((field) => now?.[field] === state[field]);
   if (
     (await contentOf(record, work)) === record.content &&

@@ -39,16 +39,19 @@ export function takeSample(descriptor: number): Sample {
   return { ...state, onDisk: `${size} ${mtimeNs} ${nlink}` };
 }
 
-/** `first` is the sample of `source`, which is on the local brick, from before the record. `mounted` is the same file in the volume. */
+export function withOneMoreLink(sample: Sample): Sample {
+  return { ...sample, onDisk: sample.onDisk.replace(/\d+$/, (links) => `${Number(links) + 1}`) };
+}
+
+/** `first` is the sample of `source`, which is on the local brick, from before the record. `mounted` is the same file in `part`. */
 export async function watchMove(
-  { source, mounted, first }: { source: OpenEntry; mounted: OpenEntry; first: Sample },
+  { source, mounted, part, first }: { source: OpenEntry; mounted: OpenEntry; part: string; first: Sample },
   isStopped: () => boolean,
   work: MoveWork,
 ): Promise<Migration> {
   const samples = [first];
   const limitMs = 2 * minuteMs + Number(mounted.stats.size) / slowestBytesPerMs;
-  const { distribute } = work.graph;
-  const moverPid = await work.pidOf(distribute);
+  const moverPid = await work.pidOf(part);
   let [watched, vetoedAt, isKilled] = [judgeWatch(samples), Infinity, false];
   let failure: unknown;
   let result: CommandResult | undefined;
@@ -74,7 +77,10 @@ export async function watchMove(
     if (result !== undefined || isKilled || samples.at(-1)?.mode === linkMode) return;
     // After a chmod, writes reach only the old copy. The lock may come too late to keep GlusterFS from emptying that.
     if (watched.chosenMode !== null) kill();
-    else if (vetoedAt === Infinity && (watched.isTouched || failure !== undefined || isStopped()))
+    else if (
+      vetoedAt === Infinity &&
+      ((watched.isTouched && !work.isForced) || failure !== undefined || isStopped())
+    )
       vetoedAt = tryOrNull(() => tryLockByte(file.fd, vetoByte)) ? performance.now() : Infinity;
   }
 
@@ -97,7 +103,7 @@ export async function watchMove(
     const isRefused = /not permitted/.test(result.stderr);
     await sleep(isKilled ? drainMs : stampMs);
     if (isKilled)
-      await Promise.all([work.unmount(distribute), syncBricks(work.bricksOf(work.own.subvolume), work)]);
+      await Promise.all([work.unmount(part), syncBricks(work.bricksOf(work.own.subvolume), work)]);
     look();
     if (failure !== undefined) throw failure;
     const last = samples.at(-1) ?? first;

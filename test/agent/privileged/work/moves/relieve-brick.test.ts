@@ -1,7 +1,9 @@
-// A rebalance of one brick lists its files, and moves the largest until its goal is met.
+// A rebalance of one brick lists its files, and moves the largest until its goal is met. A shrink moves all.
 import { expect, test } from 'vitest';
+import { emptyBrick } from '../../../../../agent/privileged/work/moves/empty-brick.ts';
+import type { Mover } from '../../../../../agent/privileged/work/moves/move-pass.ts';
 import { findMovable } from '../../../../../agent/privileged/work/moves/program/find-movable.ts';
-import { type Relief, relieveBrick } from '../../../../../agent/privileged/work/moves/relieve-brick.ts';
+import { relieveBrick } from '../../../../../agent/privileged/work/moves/relieve-brick.ts';
 import {
   addStays,
   type Stay,
@@ -26,11 +28,14 @@ async function relieve(goal: number, stayOf: (path: string, isLenient: boolean) 
   const moved = new Set<string>();
   const message = await relieveBrick({
     ...{ brick: makeBrick(), volumeId },
-    runTask: (async (_: string, listing: never) => findMovable(listing)) as unknown as Relief['runTask'],
+    runTask: (async (_: string, listing: never) => findMovable(listing)) as unknown as Mover['runTask'],
     pause: async () => void events.push('pause'),
     async moveBatch({ files, isLenient }) {
       let stays: Stays = {};
-      for (const path of files.slice(0, 1).filter((each) => !moved.has(each))) {
+      for (const path of files
+        .slice(0, 1)
+        .flat()
+        .filter((each) => !moved.has(each))) {
         const stay = stayOf(path, isLenient);
         if (stay === null) events.push(path) && moved.add(path);
         else stays = addStays(stays, staysOf(stay, path, 1024));
@@ -44,7 +49,7 @@ async function relieve(goal: number, stayOf: (path: string, isLenient: boolean) 
 
 test('for inodes the smallest files come first, and empty ones count', () => {
   expect(findMovable({ brick: makeBrick(), volumeId, need: 'inodes', after: null })).toEqual({
-    files: ['empty', 'd/8', 'd/16', 'd/32', 'd/64'],
+    files: [['empty'], ['d/8'], ['d/16'], ['d/32'], ['d/64']],
     next: null,
   });
 });
@@ -66,4 +71,69 @@ test('a goal that is missed names the files that stay', async () => {
   expect(message).toBe(
     'too full; 2 files (2 KiB, such as /d/64): the layout has them here; 1 file (1 KiB, such as /d/16): they have hard links',
   );
+});
+
+test('a subvolume that leaves lists every file once, with all its names', () => {
+  const { brick } =
+    scratchBrick(`setfattr -n trusted.glusterfs.volume-id -v $(printf 0x%032d 1) .; mkdir d .trashcan
+    head -c 9K /dev/urandom >a; ln a d/b; ln a d/c; touch .trashcan/old link; chmod 1000 link; ln -s a symbolic; mkfifo pipe`);
+  const { files } = findMovable({ brick, volumeId, need: 'all', after: null });
+  expect(files.map((names) => names.toSorted().join()).sort()).toEqual([
+    '.trashcan/old',
+    'a,d/b,d/c',
+    'pipe',
+    'symbolic',
+  ]);
+});
+
+/** `rounds` has what happens to the only file in each. */
+async function empty(rounds: (Stay | 'moved')[], takesBusy = false) {
+  const events: string[] = [];
+  const left = await emptyBrick({
+    ...{ brick: '/brick', volumeId, takesBusy },
+    runTask: (async () => ({
+      files: rounds.length > 0 ? [['log']] : [],
+      next: null,
+    })) as unknown as Mover['runTask'],
+    pause: async () => void events.push('pause'),
+    handOver: async (what) => events.push(what),
+    say: async (message) => void events.push(message),
+    async moveBatch({ files, isLenient }) {
+      const result = files.length === 0 ? undefined : rounds.shift();
+      if (result && isLenient) events.push('forced');
+      const stays = result && result !== 'moved' ? staysOf(result, 'log', 1024) : {};
+      return {
+        handled: files.length,
+        files: Number(result === 'moved'),
+        bytes: 0,
+        stays,
+        need: 'all',
+        shortfall: '',
+      };
+    },
+  });
+  return { events: events.filter(Boolean), left };
+}
+
+test('a shrink waits for a file in use, names it, and hands the directories over last', async () => {
+  const { events, left } = await empty(['open', 'recent', 'touched', 'healing', 'open', 'moved']);
+  expect(left).toBe('');
+  expect(events.slice(0, 3)).toEqual([
+    'layouts',
+    'waiting for 1 file (1 KiB, such as /log): they are open or locked',
+    'pause',
+  ]);
+  expect(events.indexOf('metadata')).toBe(events.length - 1);
+  expect(events).not.toContain('forced');
+});
+
+test('an accepted busy file is first tried with all guards', async () => {
+  const { events } = await empty(['open', 'moved'], true);
+  expect(events.indexOf('forced')).toBeGreaterThan(events.indexOf('pause'));
+});
+
+test('a shrink gives up on a file that cannot move', async () => {
+  const { events, left } = await empty(['failed', 'failed', 'failed', 'moved']);
+  expect(left).toBe('1 file (1 KiB, such as /log): GlusterFS has not moved them');
+  expect(events).not.toContain('metadata');
 });

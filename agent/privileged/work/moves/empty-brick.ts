@@ -1,0 +1,35 @@
+// Moves all files off the subvolume of a brick, in rounds. It waits for files that are in use, however long that takes.
+import { coldMs, type Mover, movePass } from './move-pass.ts';
+import { describeStays, isPassing, type Stay } from './stays.ts';
+
+export interface Emptier extends Mover {
+  /** Whether files that stay in use move anyway. */
+  readonly takesBusy: boolean;
+  /** `layouts` takes the hash ranges from the subvolume. `metadata` copies to the others what only its directories have. */
+  handOver(what: 'layouts' | 'metadata'): Promise<unknown>;
+  /** Says what it waits for. */
+  say(message: string): Promise<void>;
+}
+
+const restMs = coldMs / 4;
+/** Rounds in a row in which nothing has moved, and a file has stayed for a lasting reason. */
+const mostVainRounds = 3;
+
+/** Returns the files that cannot move; nothing if the brick is empty. */
+export async function emptyBrick(emptier: Emptier): Promise<string> {
+  const need = 'all';
+  for (let [round, vainRounds] = [0, 0]; ; round += 1) {
+    // Without files, a batch settles all open moves.
+    const before = await emptier.moveBatch({ files: [], need, isLenient: false, coldMs });
+    await emptier.handOver('layouts');
+    const isLenient = emptier.takesBusy && round > 0;
+    const { files, stays } = await movePass(emptier, { need, isLenient }, before);
+    const reasons = Object.keys(stays) as Stay[];
+    if (files === 0 && reasons.length === 0) return emptier.handOver('metadata').then(() => '');
+    const staying = describeStays(stays).join('; ');
+    vainRounds = files > 0 || reasons.every(isPassing) ? 0 : vainRounds + 1;
+    if (vainRounds === mostVainRounds) return staying;
+    await emptier.say(staying && `waiting for ${staying}`);
+    if (files === 0) await emptier.pause(restMs);
+  }
+}
