@@ -3,7 +3,6 @@
 
 // biome-ignore format: one row per line
 export const slowUnitTests = [
-  ['agent/privileged/work/census/census', 22, 'gate', 'agent/privileged/work/census/ agent/privileged/brick/ agent/privileged/reader/'],
   ['agent/privileged/work/scrub/program', 25, 'gate', 'agent/privileged/work/scrub/ agent/privileged/brick/ agent/privileged/reader/'],
   ['agent/privileged/work/scrub/renames', 12, 'gate', 'agent/privileged/work/scrub/ agent/privileged/brick/ agent/privileged/reader/'],
   ['agent/doctor/doctor', 3, 'main'],

@@ -81,7 +81,6 @@ function isTaskRunning({ volumes, moves = [] }: Gluster): boolean {
 
 function isUnsettled(gluster: Gluster): boolean {
   if (gluster.unread !== undefined || gluster.interruptedMoves !== undefined) return true;
-  if (gluster.censuses?.some(({ running }) => running !== null)) return true;
   // The first list of a scrub can take days.
   if (gluster.scrubs?.some(({ running, progress }) => running !== null && (progress?.leftMs ?? 0) < minuteMs))
     return true;

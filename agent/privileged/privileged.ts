@@ -63,7 +63,6 @@ import { createObeyer } from './orders/obey-order.ts';
 import type { Entrance } from './orders/socket/unix-socket.ts';
 import { createTickets } from './orders/tickets.ts';
 import { openAclSearches } from './work/acls/acl-searches.ts';
-import { openCensuses } from './work/census/censuses.ts';
 import { openCrashWatch } from './work/crash/crash-watch.ts';
 import type { createGenerations } from './work/crash/generations.ts';
 import { createHealHolder } from './work/crash/hold-heals.ts';
@@ -152,7 +151,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
     const readPublicKey = createKeyring(filesystem, config.publicKeyPath, stateDirectory);
     const tickets = createTickets(clock, filesystem.randomName);
     stack.defer('the jobs', () => host.runner.stop());
-    const censuses = await openCensuses(host);
     const scanner = startScanner({
       ...host,
       config: config.brickWalk,
@@ -166,7 +164,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
       gluster,
       disks,
       slots,
-      censuses,
       moves: await openMoves(host),
       waste,
       crashes,
@@ -231,7 +228,6 @@ export function createPrivileged(edges: PrivilegedEdges): Privileged {
             .then(markProcesses)
             .then(checkTls)
             .then(halfMoved.withMoves)
-            .then(censuses.withCensuses)
             .then(step.moves.withMoves)
             .then(scrubs.withScrubs)
             .then(withHolds),

@@ -23,7 +23,7 @@ import { behindSince, pendingBundles } from './configuration/pending-bundles.ts'
 import { endObsoleteProposals } from './decisions/approve-plan.ts';
 import { decideRepairs } from './decisions/decide-repairs.ts';
 import { decideVolumes, yieldsToEmergency } from './decisions/decide-volumes.ts';
-import { restoreLimit } from './decisions/restore-limit.ts';
+import { restoreHealthCheck } from './decisions/restore-health-check.ts';
 import { type AppliedDeclaration, applyDeclaration } from './declared/apply-declaration.ts';
 import { followSteps } from './declared/follow-steps.ts';
 import { followVolumes, withoutVolumes } from './declared/follow-volumes.ts';
@@ -152,7 +152,7 @@ export function decide(state: State, cluster: Cluster, mostTurns?: number): Deci
 
   if (isAnyGlusterdOnline(cluster)) adopt(...endObsoleteProposals(state, cluster, now));
   advance();
-  const restoring = restoreLimit(current, cluster);
+  const restoring = restoreHealthCheck(current, cluster);
   if (restoring !== null) {
     adopt(restoring);
     advance();

@@ -1,6 +1,6 @@
 // Notification settings in coordinator.toml. Keys and passwords are in separate files.
 import { type Static, Type } from 'typebox';
-import { findingCodes } from '../../shared/model/findings/finding.ts';
+import { acceptedCodes } from '../../shared/model/findings/finding.ts';
 import { newsEvents } from '../../shared/model/findings/notification.ts';
 import { severities } from '../../shared/model/findings/severity.ts';
 import { AbsolutePath } from '../../shared/model/names.ts';
@@ -13,9 +13,9 @@ const wanted = {
   events: Type.Array(OneOf(newsEvents), { default: [...newsEvents], maxItems: newsEvents.length }),
   /** Without it, all findings are sent. */
   codes: Type.Optional(
-    Type.Array(OneOf(findingCodes, { 'x-listed-in': 'man mortar-findings' }), {
+    Type.Array(OneOf(acceptedCodes, { 'x-listed-in': 'man mortar-findings' }), {
       minItems: 1,
-      maxItems: findingCodes.length,
+      maxItems: acceptedCodes.length,
       description: 'the codes of the only findings to send, such as ["share-full"]',
     }),
   ),

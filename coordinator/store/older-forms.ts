@@ -11,6 +11,7 @@ import { withFreeId } from '../../shared/model/share/export-ids.ts';
 import type { Share } from '../../shared/model/share/share.ts';
 import type { ShareIntents } from '../../shared/model/share/share-intents.ts';
 import { whyNeverSet } from '../../shared/model/volume/unsettable-options.ts';
+import { upgradeMoves } from './older-moves.ts';
 import type { StoreChange } from './store.ts';
 
 export function upgradeChange(change: StoreChange): StoreChange {
@@ -24,7 +25,7 @@ export function upgradeChange(change: StoreChange): StoreChange {
   };
 }
 
-const risksOfMoves: Risk[] = [
+const risksOfMoves = [
   {
     code: 'writes-lost-after-chmod',
     sentence:
@@ -45,11 +46,11 @@ const risksOfMoves: Risk[] = [
     sentence:
       'after a crash, the old copies of moved files can also return: check for names that are listed twice',
   },
-];
+] as Risk[];
 
 /**
- * The first plans had no risks. Repairs did not name the copy that must remain, and moves did not verify the files. These plans end, because
- * the hash allows no change of a step; only a move that has begun goes on. The first stops had no time.
+ * The first plans had no risks. Repairs did not name the copy that must remain, so they end: the hash allows no change of a step. The first
+ * stops had no time.
  */
 export function upgradePlan(stored: PlanRecord): PlanRecord {
   const { plan, status, steps, startedAt, endedAt, stop } = stored;
@@ -63,18 +64,13 @@ export function upgradePlan(stored: PlanRecord): PlanRecord {
     (step, at) =>
       step.kind === 'discard-copies' && step.position === undefined && steps[at]?.status !== 'done',
   );
-  const isUnverified =
-    moves &&
-    steps.every(({ attempts }) => attempts === 0) &&
-    plan.steps.every(({ kind }) => kind !== 'verify-files');
-  if (endedAt !== null || !(isUnproved || isUnverified)) return record;
+  if (endedAt !== null || !isUnproved) return upgradeMoves(record);
   return {
     ...record,
     status: status === 'proposed' ? 'cancelled' : 'failed',
     endedAt: startedAt ?? plan.writtenAt,
-    message: isUnproved
-      ? 'an earlier version of Mortar planned this repair without a check of the copy that remains: run mortar repair again'
-      : 'an earlier version of Mortar planned this move without a check of the files: request it again',
+    message:
+      'an earlier version of Mortar planned this repair without a check of the copy that remains: run mortar repair again',
   };
 }
 

@@ -9,7 +9,6 @@ import { api } from './api.ts';
 import { balance } from './balance.ts';
 import { baselinePath, formatBaseline, parseBaseline, recordFigures, worseFigures } from './baseline.ts';
 import type { Bench } from './bench.ts';
-import { census } from './census.ts';
 import { etcd } from './etcd.ts';
 import { failover } from './failover.ts';
 import { writeFiguresPage } from './figures-page.ts';
@@ -34,7 +33,6 @@ import { year } from './year.ts';
 const benches: Bench[] = [
   growth,
   balance,
-  census,
   scrub,
   repair,
   year,

@@ -120,8 +120,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'a removal is committed though the bricks are there',
     file: 'coordinator/core/execution/rules/remove-brick-rules.ts',
-    find: 'if (still.length === reports.length) return observeAbsent(volume, step.brickCountBefore);',
-    replace: "if (still.length === reports.length) return { kind: 'shown', note: null };",
+    find: "return isMarked || observed.kind !== 'absent' ? observed : observeUnmarked(step);",
+    replace: "return { kind: 'shown', note: null };",
     laws: ['7'],
     foundBy: { seed: 1, focus: 'move-and-shrink' },
   },

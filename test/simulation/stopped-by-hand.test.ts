@@ -1,14 +1,15 @@
-// An operator stops a removal of bricks with gluster while Mortar's plan waits for it. The plan must fail, and nothing may be started again.
+// An operator removes the mark of a leaving subvolume while Mortar's plan empties it. The plan must fail, and the bricks must stay.
+
 import { expect, test } from 'vitest';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import { defaultPolicy } from '../../shared/model/policy/policy.ts';
+import { leavingOption } from '../../shared/model/volume/volume.ts';
 import { GiB } from '../support/clusters/cluster-builder.ts';
 import type { Scenario } from './scenario.ts';
 import { createScriptedWorld } from './scripted-world.ts';
 
 const volume = 'vol1' as VolumeName;
-const leaving = ['g1', 'g2'].map((server) => `${server}:/bricks/d2/vol1`);
 const scenario: Scenario = {
   wish: 'rearrange',
   servers: ['g1', 'g2'].map((name) => ({
@@ -27,11 +28,11 @@ const scenario: Scenario = {
   ...{ glusterVersion: '11.1', faults: [], faultEveryMs: 1000, stormMs: 0, operatorEveryMs: 0 },
 };
 
-test('a removal of bricks that an operator stops is not started again', async () => {
+test('a shrink whose mark an operator removes ends, and keeps the bricks', async () => {
   const started: string[] = [];
   const { world, cluster, pass, until } = createScriptedWorld(scenario, 'stopped by hand', (happening) => {
     if (happening.kind !== 'command-ended' || happening.answer !== 'success') return;
-    if (/remove-brick .* start$/.test(happening.args)) started.push(happening.args);
+    if (/remove-brick .* force$|set .*mortar-leaving g/.test(happening.args)) started.push(happening.args);
   });
   const planIn = (to: Coordination) => [...to.current().state.plans.values()][0];
 
@@ -48,9 +49,9 @@ test('a removal of bricks that an operator stops is not started again', async ()
   });
   await until(
     'move of files',
-    (to) => planIn(to)?.steps.some(({ message }) => /being moved/.test(message ?? '')) === true,
+    (to) => planIn(to)?.steps.some(({ message }) => /so far/.test(message ?? '')) === true,
   );
-  const words = ['volume', 'remove-brick', volume, ...leaving, 'stop'];
+  const words = ['volume', 'reset', volume, leavingOption];
   void world.server('g1').runCommand({
     ...{ file: 'gluster', args: ['--mode=script', ...words], timeoutMs: 120_000, maxOutputBytes: 1_000_000 },
   });
@@ -59,7 +60,7 @@ test('a removal of bricks that an operator stops is not started again', async ()
   cluster.close();
   expect(record).toMatchObject({
     status: 'failed',
-    message: 'the task that GlusterFS had started was stopped by an operator or another program',
+    message: expect.stringMatching(/^the subvolume is no longer marked as leaving vol1: [^;]+$/),
   });
-  expect(started).toHaveLength(1);
+  expect(started).toEqual([expect.stringContaining(leavingOption)]);
 });

@@ -12,7 +12,7 @@ import { setAttribute } from './system-calls.ts';
 
 export interface ListStore {
   readonly brick: string;
-  /** Such as `BRICK/.glusterfs/mortar-census`. Its owner creates and deletes it. */
+  /** Such as `BRICK/.glusterfs/mortar-scrub`. Its owner creates and deletes it. */
   readonly directory: string;
   /** 32 random hexadecimal digits. A server needs them to read the lists. */
   readonly key: string;

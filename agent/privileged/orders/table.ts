@@ -3,8 +3,6 @@
 
 import type { StepKind } from '../../../shared/model/plan/step.ts';
 import { type AclSearches, restoreAcls } from '../work/acls/acl-searches.ts';
-import { recordFiles, takeCensus, verifyFiles } from '../work/census/census.ts';
-import type { Censuses } from '../work/census/censuses.ts';
 import { copyVerbs } from '../work/copies/verbs.ts';
 import type { CrashWatch } from '../work/crash/crash-watch.ts';
 import { crashVerbs } from '../work/crash/crashes.ts';
@@ -30,6 +28,7 @@ import { reclaimSpace } from '../work/slots/reclaim-space.ts';
 import { releaseDisk } from '../work/slots/release-disk.ts';
 import { extendThinPool, trimThinPool } from '../work/slots/thin-pool.ts';
 import type { StepEdges, Verb } from '../work/verb.ts';
+import { refused } from '../work/verb.ts';
 import { addBrick } from '../work/volumes/add-brick.ts';
 import { addCopies } from '../work/volumes/add-copies.ts';
 import { checkEmptied } from '../work/volumes/check-emptied.ts';
@@ -50,7 +49,6 @@ import type { WasteKeeper } from '../work/waste/waste-keeper.ts';
 
 /** What all verbs together need. */
 export interface VerbEdges extends StepEdges {
-  censuses: Censuses;
   moves: Moves;
   scrubs: Scrubs;
   waste: WasteKeeper;
@@ -59,6 +57,11 @@ export interface VerbEdges extends StepEdges {
   generations: Generations;
   acls: AclSearches;
 }
+
+const former = {
+  isDone: () => Promise.resolve(false),
+  apply: () => Promise.resolve(refused('only earlier versions of Mortar have this step')),
+};
 
 export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'make-brick-directory': makeBrickDirectory,
@@ -73,9 +76,6 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   heal,
   ...copyVerbs,
   'remove-brick-start': removeBrickStart,
-  'record-files': recordFiles,
-  'verify-files': verifyFiles,
-  'take-census': takeCensus,
   'scrub-brick': scrubBrick,
   'check-emptied': checkEmptied,
   'remove-brick-commit': removeBrickCommit,
@@ -112,4 +112,6 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   ...crashVerbs,
   ...wasteVerbs,
   'restore-acls': restoreAcls,
+  'former-step': former,
+  'former-rebalance': former,
 };

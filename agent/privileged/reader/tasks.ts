@@ -3,7 +3,6 @@
 import { describeEntries } from '../brick/describe-entries.ts';
 import { findFormerBricks } from '../observers/find-former-bricks.ts';
 import { compareAcls } from '../work/acls/compare-acls.ts';
-import { takeCensusTask } from '../work/census/program/census-task.ts';
 import type { Repair } from '../work/copies/run-repair.ts';
 import type { MendInput } from '../work/crash/program/mend-brick.ts';
 import { findMarked } from '../work/half-moved/marked-files.ts';
@@ -26,7 +25,6 @@ import { wasteTasks } from '../work/waste/tasks.ts';
 export const tasks = {
   describe: describeEntries,
   repair: async (input: Repair) => (await import('../work/copies/run-repair.ts')).runRepair(input),
-  census: takeCensusTask,
   'half-moved': findMarked,
   'find-former-bricks': findFormerBricks,
   'list-locks': listLocks,

@@ -1,6 +1,6 @@
 // Findings, most severe first, and their mutes.
 import { Type } from 'typebox';
-import { findingCodes, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import { acceptedCodes, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { longestMuteMs } from '../../../shared/model/findings/longest-mute.ts';
 import { Mute } from '../../../shared/model/findings/mute.ts';
 import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
@@ -19,7 +19,7 @@ const Subject = Type.String({
   'x-kind': 'place',
   description: 'Subject of the finding; default: all findings with the code.',
 });
-export const Code = OneOf(findingCodes, {
+export const Code = OneOf(acceptedCodes, {
   description: 'The code of a finding.',
   'x-listed-in': 'man mortar-findings',
 });

@@ -5,7 +5,7 @@ import { renderTable } from '../table.ts';
 import { ordinal, size } from '../wording.ts';
 
 export function renderBalance(
-  { subvolumes, movingBytes, expectedMs }: Balance,
+  { subvolumes, movingBytes, expectedMs, assumedMs }: Balance,
   width: number | null,
 ): string {
   const table = renderTable(
@@ -25,10 +25,9 @@ export function renderBalance(
     ]),
     width,
   );
-  const duration =
-    expectedMs === null
-      ? 'unknown (no plan has moved enough data of this volume yet)'
-      : `${formatDuration(expectedMs)} (at the rate measured on this volume)`;
+  const ms = expectedMs ?? assumedMs;
+  const rate = expectedMs === null ? 'an assumed rate' : 'the rate measured on this volume';
+  const duration = ms === undefined ? 'unknown' : `${formatDuration(ms)} (at ${rate})`;
   return `${table}Data to move: ${size(movingBytes)}\nExpected duration: ${duration}\n`;
 }
 

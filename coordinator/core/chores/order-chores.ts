@@ -27,7 +27,6 @@ import { dueSnapshots, isReprieved } from './schedule-snapshots.ts';
 import { dueScrubTasks, dueSettlements } from './scrub-bricks.ts';
 import { dueStops } from './stop-moves.ts';
 import { whyStopped } from './stops.ts';
-import { dueCensusTasks } from './take-census.ts';
 import { unaskedTable } from './unasked-table.ts';
 
 interface Finder {
@@ -42,7 +41,6 @@ const finders: readonly Finder[] = [
   { kinds: ['mend-brick', 'settle-crash'], due: dueCrashChores },
   { kinds: ['reclaim-space'], due: dueReclaims },
   { kinds: ['count-waste'], due: dueCounts },
-  { kinds: ['take-census'], due: dueCensusTasks },
   { kinds: ['create-snapshot', 'delete-snapshot'], due: dueSnapshots },
   { kinds: ['settle-crash'], due: dueSettlements },
   { kinds: ['scrub-brick'], due: dueScrubTasks },

@@ -5,8 +5,10 @@ import { hourMs } from '../../../shared/lib/time.ts';
 import { type ScrubBrick, scrubStage } from '../../../shared/model/plan/scrub-steps.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { EndedJob } from '../../../shared/model/volume/scrub-record.ts';
-import { type Chores, isRested } from '../cluster/chore.ts';
+import { type Chores, isPending, isRested, subjectOf } from '../cluster/chore.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
+import { volumeById } from '../cluster/cluster.ts';
+import { membersAmong } from '../cluster/members.ts';
 import { countUnjudged, isProof, partsOf, scrubsOf } from '../cluster/scrubs.ts';
 import type { State } from '../cluster/state.ts';
 import {
@@ -18,7 +20,6 @@ import {
 } from '../redundancy/crashed-bricks.ts';
 import { hasAll } from '../scrubs/next-job.ts';
 import { rateOf, scrubTurns, type Turn } from '../scrubs/scrub-turns.ts';
-import { isSent, unneeded } from './brick-jobs.ts';
 import { isHealed } from './heal-crashes.ts';
 import { unaskedTable } from './unasked-table.ts';
 
@@ -27,12 +28,26 @@ const withoutCopiesMs = hourMs;
 
 export function dueScrubTasks(state: State, cluster: Cluster, chores: Chores): ScrubBrick[] {
   const tasks = scrubTurns(state, cluster).flatMap((turn) => tasksOf(turn, state));
-  const closes = unneeded(
-    cluster,
-    ({ scrubs }) => scrubs,
-    ({ id }, whole) => whole !== undefined && isNeeded(id, whole, state),
-  ).map(({ id, ...close }): ScrubBrick => ({ kind: 'scrub-brick', ...close, scrub: id }));
+  // A `close` deletes the lists of a brick. Its volume may be gone.
+  const closes = membersAmong(cluster.servers).flatMap(({ name: server, gluster }) =>
+    (gluster.scrubs ?? []).flatMap(({ id, volume, volumeId, path, running }): ScrubBrick[] => {
+      const whole = volumeById(cluster, volumeId);
+      if (running === 'close' || (whole !== undefined && isNeeded(id, whole, state))) return [];
+      return [{ kind: 'scrub-brick', server, volume, volumeId, path, task: 'close', scrub: id }];
+    }),
+  );
   return [...tasks, ...closes].filter((task) => !isSent(task, chores, cluster.now));
+}
+
+/** Whether the brick has this order already, and its report may not show that yet. */
+function isSent(task: ScrubBrick, chores: Chores, now: number): boolean {
+  const last = chores.get(subjectOf(task));
+  const jobOf = (step: ScrubBrick): string => `${step.scrub} ${step.task} ${step.scope?.round}`;
+  if (last?.order.step.kind !== 'scrub-brick' || jobOf(last.order.step) !== jobOf(task)) return false;
+  const { rests } = unaskedTable['scrub-brick'];
+  // A brick may refuse a `close` for ever, and nothing else ends the attempts.
+  const isInVain = task.task === 'close' && last.outcome !== null && last.outcome.kind !== 'busy';
+  return isPending(last, now) || now - last.order.issuedAt < (isInVain ? rests.failed : rests.unfinished);
 }
 
 function tasksOf(turn: Turn, state: State): ScrubBrick[] {

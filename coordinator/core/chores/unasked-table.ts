@@ -119,17 +119,9 @@ const rows = {
     isGated: true,
     harmless: 'Never active ones',
   },
-  'take-census': {
-    by: 'chore',
-    what: 'List files',
-    when: 'Bricks are removed',
-    rests: { unfinished: 30_000 },
-    stoppedBy: ['freeze'],
-    harmless: 'Only reads',
-  },
   'stop-moves': {
     by: 'chore',
-    what: 'Stop a rebalance',
+    what: 'Stop moving files',
     when: 'Its plan is paused, frozen or over',
     rests: { unfinished: 5_000 },
     stoppedBy: [],
@@ -206,7 +198,7 @@ const rows = {
   'restore-option': {
     by: 'plan',
     what: 'Restore an option',
-    when: 'A plan left it',
+    when: 'A repair has suspended the health check',
     rests: { failed: dayMs },
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'That plan announced it',

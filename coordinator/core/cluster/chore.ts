@@ -41,7 +41,6 @@ export function subjectOf(step: ChoreStep): string {
   if (step.kind === 'mend-brick' || step.kind === 'settle-crash' || step.kind === 'stop-moves')
     return `${step.kind} ${step.server}:${step.path}`;
   if ('snapshot' in step || step.kind === 'resume-heals') return `${step.kind} ${step.volumeId}`;
-  if (step.kind === 'take-census') return `census ${step.server}:${step.path}`;
   if (step.kind === 'scrub-brick') return scrubSubject(step.server, step.path);
   if (step.kind === 'count-waste') return `waste ${step.server}:${step.path}`;
   if ('pool' in step) return poolChoreSubject(step.kind, poolSubject(step.server, step.pool));

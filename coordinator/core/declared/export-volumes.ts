@@ -4,7 +4,6 @@
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import { type DeclaredVolume, mostSubvolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
-import { changelogOption, hasOwnChangelog } from '../../../shared/model/volume/changelog.ts';
 import { lazyOpenOption, ownLazyOpenValue } from '../../../shared/model/volume/lazy-open.ts';
 import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import {
@@ -73,7 +72,6 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
     .filter(
       ([option, value]) =>
         !ownOptions.has(option) &&
-        !(option === changelogOption && hasOwnChangelog(volume)) &&
         !(option === lazyOpenOption && value === ownLazyOpenValue) &&
         isVolumeOption(option) &&
         value.length <= longestOptionValue &&

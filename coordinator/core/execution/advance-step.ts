@@ -72,9 +72,7 @@ function observeDeleted(step: Step, cluster: Cluster): StepObservation | null {
   if (!('volumeId' in step) || step.volumeId === null) return null;
   if (!listsWholePool(cluster, step.server) || volumeById(cluster, step.volumeId) !== undefined) return null;
   const sentence = `${step.volume} was deleted`;
-  return isDoneWithoutVolume(step) || (step.kind === 'verify-files' && step.isSkipped)
-    ? { kind: 'shown', note: sentence }
-    : failed(sentence);
+  return isDoneWithoutVolume(step) ? { kind: 'shown', note: sentence } : failed(sentence);
 }
 
 function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {

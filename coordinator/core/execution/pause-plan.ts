@@ -5,7 +5,6 @@ import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze, describeMaintenance } from '../gates/pool-gates.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
-import { lacksNames } from './rules/census-rules.ts';
 
 export function pausePlan(state: State, id: PlanId, who: string): PlanChange {
   return changePlan(state, id, (record) =>
@@ -18,9 +17,7 @@ export function pausePlan(state: State, id: PlanId, who: string): PlanChange {
 export function resumePlan(state: State, id: PlanId): PlanChange {
   return changePlan(state, id, (record) => {
     if (record.status !== 'paused') return `is ${record.status}, and only a paused plan can be resumed`;
-    return lacksNames(record)
-      ? 'removes no bricks while names are unaccounted for: cancel it, restore the files, and request the removal again'
-      : { ...record, status: 'running', message: null };
+    return { ...record, status: 'running', message: null };
   });
 }
 

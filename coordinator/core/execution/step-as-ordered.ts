@@ -1,14 +1,13 @@
 // Completes a step with what was unknown when its plan was written.
 
 import type { PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
-import { isOfCensus, probedServer, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
+import { probedServer, type Step, type StepOf } from '../../../shared/model/plan/step.ts';
 import { ownHostsOption } from '../../../shared/model/volume/unsettable-options.ts';
 import { allowOption } from '../clients/allow-list.ts';
 import { optionsSetBy } from '../clients/kept-access.ts';
 import { withPresentAccess } from '../clients/share-access.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
-import { censusIdOf } from '../plans/verified-moves.ts';
 import { withAddedBricks } from './added-bricks.ts';
 import { fixingLayout } from './early-layout.ts';
 import { withConsent } from './protect-clients.ts';
@@ -26,7 +25,6 @@ export function stepAsOrdered(
   state: State,
   cluster: Cluster,
 ): Step {
-  if (isOfCensus(planned)) return { ...planned, census: censusIdOf(record.plan, planned) };
   if (planned.kind === 'rebalance') return withMoveId(planned, record.plan, progress);
   if (planned.kind === 'rebalance-stop') return sparingForeignTask(planned, record, cluster);
   if (planned.kind === 'free-waste') return withSpared(planned, cluster);

@@ -3,7 +3,6 @@
 import type { Step, StepKind, StepOf } from '../../../shared/model/plan/step.ts';
 import { addCopiesRule } from './rules/add-copies-rule.ts';
 import { addBrickRule, createVolumeRule, replaceBrickRule } from './rules/brick-rules.ts';
-import { recordFilesRule, verifyFilesRule } from './rules/census-rules.ts';
 import { discardCopiesRule } from './rules/copy-rules.ts';
 import { detachPeerRule } from './rules/detach-peer-rule.ts';
 import { deleteVolumeRule, purgeBrickRule, stopVolumeRule } from './rules/ending-rules.ts';
@@ -51,9 +50,6 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'repair-files': repairFilesRule,
   'level-copies': levelCopiesRule,
   'remove-brick-start': removeBrickStartRule,
-  'record-files': recordFilesRule,
-  'verify-files': verifyFilesRule,
-  'take-census': serverRule(),
   'scrub-brick': serverRule(),
   'check-emptied': serverRule(),
   'remove-brick-commit': removeBrickCommitRule,
@@ -95,6 +91,8 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'settle-crash': serverRule(),
   ...wasteRules,
   'restore-acls': serverRule(),
+  'former-step': serverRule(),
+  'former-rebalance': serverRule(),
 };
 
 export function ruleOf<K extends StepKind>({ kind }: StepOf<K> & Step): StepRule<K> {

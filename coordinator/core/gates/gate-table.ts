@@ -43,6 +43,7 @@ export const gateTable = {
     'heals-done': ['gluster', 'bricks'],
   },
   layout: {
+    'moves-settled': ['gluster'],
     'clients-follow': ['gluster', 'poolPorts', 'addresses'],
   },
   replacement: {

@@ -2,12 +2,12 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
-import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { brickSpec, type Subvolume } from '../cluster/cluster.ts';
 import { inPercent } from '../cluster/wording.ts';
 import { closedOf, type GateName, type Gates, gateTable } from './gate-table.ts';
 import { type Receiver, whyNoInodesToDrain } from './inode-room.ts';
+import type { Spread } from './spread-evenly.ts';
 import { whyUnsupported } from './unsupported-volume.ts';
 import { closedLayoutGates, type GateInput, type GateQuestion, questionOf } from './volume-gates.ts';
 
@@ -57,10 +57,7 @@ export function whyNoRoom(
  * The space of `rest` after the files of `leaving` have moved there; null if it is unknown. Gluster distributes files by the size of the
  * subvolumes, not by their free space.
  */
-function spreadOver(
-  leaving: readonly Subvolume[],
-  rest: readonly Room[],
-): Omit<Balance, 'expectedMs'> | null {
+function spreadOver(leaving: readonly Subvolume[], rest: readonly Room[]): Spread | null {
   if (leaving.some(({ heldBytes }) => heldBytes === null) || rest.some(({ sizeBytes }) => sizeBytes === null))
     return null;
   const movingBytes = leaving.reduce((sum, { heldBytes }) => sum + (heldBytes ?? 0), 0);

@@ -1,8 +1,11 @@
 // Estimates how full the subvolumes of a volume are after a rebalance. At best all have the same free share.
+import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { Subvolume } from '../cluster/cluster.ts';
 import { freeInodesPercentOf, sumSpace } from '../cluster/space/volume-space.ts';
 import { inPercent } from '../cluster/wording.ts';
-import type { Spread } from '../hazards/hazard.ts';
+
+/** The fill of subvolumes before and after files move. */
+export type Spread = Omit<Balance, 'expectedMs'>;
 
 /** The fill of `subvolumes` before and after; null if the space of one is unknown. */
 export function spreadEvenly(subvolumes: readonly Subvolume[]): Spread | null {

@@ -165,6 +165,16 @@ export const volumeGates: Gates<GateName<'volume'>, GateQuestion> = {
 };
 
 export const layoutGates: Gates<GateName<'layout'>, GateQuestion> = {
+  /** Other changes do not wait, because the move may need a brick to be started or replaced. */
+  'moves-settled': ({ volume }) => {
+    const server = serversOf(volume).find(({ gluster }) =>
+      gluster?.unsettledMoves?.some(({ volumeId }) => volumeId === volume.volume.id),
+    );
+    return server
+      ? `an interrupted move of a file of ${volume.volume.name} is not settled yet on ${server.name}`
+      : null;
+  },
+
   /** Without the observations of this gate, stranded clients would go unnoticed (hazards/clients-stranded.ts). */
   'clients-follow': () => null,
 };
@@ -230,8 +240,8 @@ function findClosed(input: GateInput, except: readonly VolumeGateName[], changes
   const question = questionOf(input);
   const asked = names.filter((name) => !except.includes(name));
   const ofVolume = closedOf(gateTable.volume, volumeGates, question, asked);
-  const ofLayout =
-    changesLayout && areClientsChecked(input.volume) ? closedOf(gateTable.layout, layoutGates, question) : [];
+  const layout = areClientsChecked(input.volume) ? undefined : (['moves-settled'] as const);
+  const ofLayout = changesLayout ? closedOf(gateTable.layout, layoutGates, question, layout) : [];
   return [...new Set([...closedPoolGates(question), ...ofVolume, ...ofLayout])];
 }
 

@@ -54,19 +54,21 @@ function stepsFor(context: VolumeContext, goal: GoalOf<'rebalance'>): Step[] {
 }
 
 /** How full each subvolume is and will be, and how long the rebalance takes; null if unknown. */
-function balanceOf(state: State, { volume, subvolumes }: ClusterVolume): Balance | null {
-  const spread = spreadEvenly(subvolumes);
-  return spread && { ...spread, expectedMs: expectedMoveMs(state, volume, spread.movingBytes) };
+function balanceOf(state: State, whole: ClusterVolume): Balance | null {
+  const spread = spreadEvenly(whole.subvolumes);
+  if (spread === null) return null;
+  const filesMs = (estimateMovedFiles(whole, spread) ?? 0) * assumed.msPerFile;
+  const assumedMs = Math.round((1_000 * spread.movingBytes) / assumed.bytesPerSecond + filesMs);
+  return { ...spread, expectedMs: expectedMoveMs(state, whole.volume, spread.movingBytes), assumedMs };
 }
 
 /** For a volume without an earlier move. The preview names the first. */
 const assumed = { bytesPerSecond: 50 * 1024 ** 2, msPerFile: 200 };
 
 function describeBalance(balance: Balance, volume: ClusterVolume): string[] {
-  const { subvolumes, movingBytes, expectedMs } = balance;
+  const { subvolumes, movingBytes, expectedMs, assumedMs = 0 } = balance;
   const after = subvolumes.map(({ sizeBytes, freeBytesAfter }) => (100 * freeBytesAfter) / sizeBytes);
   const files = estimateMovedFiles(volume, balance);
-  const assumedMs = (1_000 * movingBytes) / assumed.bytesPerSecond + (files ?? 0) * assumed.msPerFile;
   const time =
     expectedMs === null
       ? `${formatDuration(assumedMs)} at ${formatBytes(assumed.bytesPerSecond)}/s`

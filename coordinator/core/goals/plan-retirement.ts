@@ -11,7 +11,6 @@ import type { State } from '../cluster/state.ts';
 import type { Reservation } from '../placement/placement-request.ts';
 import { sharingSources } from '../placement/reservations.ts';
 import { contentOf } from '../placement/shared-disks.ts';
-import { lowersLimit, restoresLimit } from '../plans/free-disk-limit.ts';
 import type { PlanFor } from '../plans/goal-rule.ts';
 import { contextOf } from '../plans/policy-of.ts';
 import { writePlan } from '../plans/write-plan.ts';
@@ -114,11 +113,11 @@ export function planRetirement(
   });
 }
 
-/** An option that is turned off for one subvolume need not be turned off again for the next. The limit of free space is set for each. */
+/** An option that is turned off for one subvolume need not be turned off again for the next. */
 function withoutRepeats(steps: readonly Step[]): Step[] {
   const turnedOff = new Set<string | null>();
   return steps.filter((step) => {
-    if (step.kind !== 'set-option' || lowersLimit(step) || restoresLimit(step)) return true;
+    if (step.kind !== 'set-option') return true;
     const isRepeat = turnedOff.has(step.volumeId);
     turnedOff.add(step.volumeId);
     return !isRepeat;

@@ -2,7 +2,7 @@
 import { sumKnown } from '../../../shared/lib/sum-known.ts';
 import type { BrickUsage } from '../../../shared/model/report/brick-usage.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
-import type { Spread } from '../hazards/hazard.ts';
+import type { Spread } from '../gates/spread-evenly.ts';
 
 /** Null unless each subvolume that loses files has been scanned. */
 export function estimateMovedFiles({ subvolumes }: ClusterVolume, spread: Spread): number | null {

@@ -1,14 +1,15 @@
 // When a volume has grown, from what size to what, and where its new files go. It is read from the stored plans, so it outlasts a restart.
+
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
+import { freeDiskLimit } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
 import { parseSpaceLimit } from '../cluster/space/brick-space.ts';
 import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
-import { freeDiskLimit } from '../hazards/moves-limited.ts';
 import { lacksLayout } from './lacks-layout.ts';
 
 export interface Expansion {

@@ -5,8 +5,6 @@ import { plansFor } from '../cluster/plan-index.ts';
 import type { State } from '../cluster/state.ts';
 
 export function changesLayout(step: Step): boolean {
-  // A rebalance without a path is one of GlusterFS, in a stored plan.
-  if (step.kind === 'rebalance') return step.path === undefined;
   return renewsLayout(step) || step.kind === 'add-brick' || step.kind === 'remove-brick-commit';
 }
 

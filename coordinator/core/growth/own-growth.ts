@@ -1,13 +1,14 @@
 // How fast the existing files of a subvolume grow. Its trend does not show that: after an expansion, an old subvolume gets its share of new
 // files until it reaches cluster.min-free-disk. Only the growth of its own files continues from there, and can fill it.
+
 import { dayMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { freeDiskLimit } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume, Subvolume } from '../cluster/cluster.ts';
 import { parseSpaceLimit } from '../cluster/space/brick-space.ts';
 import { subvolumeKeyAt } from '../cluster/subvolume-key.ts';
 import { type History, noHistory } from '../forecast/fold-history.ts';
 import type { Sample } from '../forecast/sample.ts';
-import { freeDiskLimit } from '../hazards/moves-limited.ts';
 import type { VolumeFacts } from '../plans/policy-of.ts';
 import { endedGrowths } from './past-growths.ts';
 import { movedUntil } from './volume-history.ts';

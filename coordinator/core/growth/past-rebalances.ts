@@ -2,6 +2,7 @@
 
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import type { PlanRecord, Space } from '../../../shared/model/plan/plan.ts';
+import { movesFiles, renewsLayout } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
 import type { ClusterVolume } from '../cluster/cluster.ts';
 import { plansFor } from '../cluster/plan-index.ts';
@@ -21,11 +22,10 @@ export function endedRebalances(state: State, volume: Volume): PlanRecord[] {
 
 function hasBegun({ plan, steps }: PlanRecord): boolean {
   if (plan.goal.kind === 'shrink' || plan.goal.kind === 'retire') return false;
-  const isOrdered = (wanted: string): boolean =>
-    plan.steps.some(({ kind }, index) => kind === wanted && (steps[index]?.attempts ?? 0) > 0);
   // One that fails at its layout must not be repeated at once either.
   return (
-    isOrdered('rebalance') || (isOrdered('fix-layout') && plan.steps.some(({ kind }) => kind === 'rebalance'))
+    plan.steps.some(movesFiles) &&
+    plan.steps.some((step, at) => (movesFiles(step) || renewsLayout(step)) && (steps[at]?.attempts ?? 0) > 0)
   );
 }
 

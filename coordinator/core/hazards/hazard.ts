@@ -3,7 +3,6 @@
 
 import type { FindingCode } from '../../../shared/model/findings/finding.ts';
 import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
-import type { Balance } from '../../../shared/model/plan/plan.ts';
 import type { RiskCode } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
@@ -13,9 +12,6 @@ import type { State } from '../cluster/state.ts';
 export const allOperations = ['add', 'layout', 'move', 'remove', 'commit', 'replace'] as const;
 export type Operation = (typeof allOperations)[number];
 
-/** The fill of subvolumes before and after files move. */
-export type Spread = Omit<Balance, 'expectedMs'>;
-
 /** A volume, and as much as is known about its change. */
 export interface Situation {
   readonly state: Pick<State, 'declaration' | 'shares'>;
@@ -23,7 +19,6 @@ export interface Situation {
   readonly volume: ClusterVolume;
   /** A brick, or all bricks, of each subvolume that is removed. */
   readonly leaving?: readonly BrickName[];
-  readonly spread?: Spread | null;
   /** The steps of the volume in a written plan, or the one that is ordered next. */
   readonly steps?: readonly Step[];
   readonly isOrdering?: boolean;
@@ -36,8 +31,6 @@ export type Detector = string | ((situation: Situation) => string | null);
 export interface Setting {
   readonly option: string;
   readonly value: string;
-  /** The value after the operation, unless the setting stays. */
-  readonly restoredTo?: string;
   readonly note: string;
 }
 

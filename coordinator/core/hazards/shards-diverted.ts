@@ -1,10 +1,9 @@
 // Below cluster.min-free-disk, new shards go to another subvolume than their name says, and writes to them can fail.
 
-import { isSharded } from '../../../shared/model/volume/volume.ts';
+import { freeDiskLimit, isSharded } from '../../../shared/model/volume/volume.ts';
 import { parseSpaceLimit } from '../cluster/space/brick-space.ts';
 import { subvolumeSubject } from '../cluster/wording.ts';
 import type { Hazard, Situation, Symptom } from './hazard.ts';
-import { freeDiskLimit } from './moves-limited.ts';
 
 export const shardsDiverted: Hazard = {
   id: 'shards-diverted',

@@ -18,7 +18,6 @@ import { accessFindings } from './findings/access-findings.ts';
 import { accountFindings } from './findings/account-findings.ts';
 import { aclFindings } from './findings/acl-findings.ts';
 import { subvolumeFindings } from './findings/brick-findings.ts';
-import { censusFindings } from './findings/census-findings.ts';
 import { configurationFindings } from './findings/configuration-findings.ts';
 import { crashFindings, untilHeardAgain } from './findings/crash-findings.ts';
 import { deadDiskFindings } from './findings/dead-disk-findings.ts';
@@ -91,7 +90,6 @@ export function collectFindings(
     ...configurationFindings(state, cluster),
     ...firewallFindings(state, cluster),
     ...portFindings(state, cluster),
-    ...censusFindings(state, cluster),
     ...doubtfulFindings(cluster),
     ...interruptedFindings(cluster),
     ...scrubFindings(state, cluster),

@@ -69,7 +69,8 @@ function isForgotten({ goneAt }: KnownFinding, now: number): boolean {
 
 /** Whether a finding that is `ageMs` old has lasted longer than normal short interruptions, such as a restart of glusterd. */
 export function hasLasted(code: FindingCode, ageMs: number): boolean {
-  const { graceMs, quietMs }: FindingKind = findingCatalogue[code];
+  // The journal can have a code of an earlier release.
+  const { graceMs, quietMs }: Partial<FindingKind> = findingCatalogue[code] ?? {};
   return ageMs >= (graceMs ?? quietMs ?? 0);
 }
 

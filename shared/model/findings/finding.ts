@@ -36,7 +36,16 @@ export const findingCatalogue = {
 export type FindingCode = keyof typeof findingCatalogue;
 export const findingCodes = Object.keys(findingCatalogue) as FindingCode[];
 
-const code = OneOf(findingCodes);
+/** Mutes, notifications and configuration files can still have codes that no longer occur. */
+export const acceptedCodes = [
+  ...findingCodes,
+  'files-lost',
+  'files-doubled',
+  'files-changed',
+  'move-unverified',
+] as FindingCode[];
+
+const code = OneOf(acceptedCodes);
 /** The affected object as one searchable word: `gluster1`, `gluster1:/bricks/b1`, `vol1`. */
 const subject = Type.String();
 const severity = OneOf(severities);

@@ -1,10 +1,10 @@
 // A mute hides a known finding for a while. It always expires.
 import { type Static, Type } from 'typebox';
 import { Nullable, OneOf } from '../schema.ts';
-import { findingCodes } from './finding.ts';
+import { acceptedCodes } from './finding.ts';
 
 export const Mute = Type.Object({
-  code: OneOf(findingCodes),
+  code: OneOf(acceptedCodes),
   /** The muted subject. Null for all findings with the code. */
   subject: Nullable(Type.String()),
   /** ms since 1970. */

@@ -66,8 +66,7 @@ export const brickSteps = [
   defineStep('rebalance', {
     fields: {
       ...onVolume,
-      /** Missing in stored plans of 0.3.0, which started the rebalance of GlusterFS. */
-      path: Type.Optional(AbsolutePath),
+      path: AbsolutePath,
       /** Set when the step is ordered. */
       move: Type.Optional(MoveId),
       /** The subvolume is marked as leaving, and all its files move. */
@@ -76,11 +75,9 @@ export const brickSteps = [
       takesBusy: Type.Optional(Type.Literal(true)),
     },
     describe: ({ volume, server, path, isEmptying, takesBusy }) =>
-      path === undefined
-        ? `rebalance ${volume}`
-        : isEmptying
-          ? `move all files of ${volume} off the subvolume of ${server}:${path}${takesBusy ? ', including busy ones' : ''}, and check each`
-          : `rebalance ${volume}: move the largest idle files off the subvolume of ${server}:${path}, and check each`,
+      isEmptying
+        ? `move all files of ${volume} off the subvolume of ${server}:${path}${takesBusy ? ', including busy ones' : ''}, and check each`
+        : `rebalance ${volume}: move the largest idle files off the subvolume of ${server}:${path}, and check each`,
     traits: ['movesFiles'],
   }),
   /** Ends the work of a `rebalance`. Its current file stays or moves whole. */

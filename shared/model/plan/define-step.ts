@@ -27,8 +27,6 @@ export type StepTrait =
   | 'isRearranging'
   /** It starts heals, and does not wait for them. */
   | 'startsHeals'
-  /** It records or verifies the files around a move. */
-  | 'isOfCensus'
   /** It sets up geo-replication. */
   | 'isOfSession'
   /** If its volume was deleted, it is done instead of failed. */

@@ -4,13 +4,13 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, PlanId, ServerName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
+import { Verification } from './former-steps.ts';
 import { Goal } from './goal.ts';
 import { planStatuses } from './plan-statuses.ts';
 import { Details } from './repair.ts';
 import { Risk } from './risk.ts';
 import { Stake } from './stake.ts';
 import { Step } from './step.ts';
-import { Verification } from './verification.ts';
 
 const Milliseconds = Type.Integer({ minimum: 0 });
 
@@ -51,6 +51,8 @@ export const Balance = Type.Object({
   movingBytes: Type.Integer({ minimum: 0 }),
   /** From the measured rate of this volume. Null without earlier measurements. */
   expectedMs: Nullable(Milliseconds),
+  /** At a typical rate. Missing in older plans. */
+  assumedMs: Type.Optional(Milliseconds),
 });
 export type Balance = Static<typeof Balance>;
 
@@ -147,13 +149,13 @@ export const StepProgress = Type.Object({
   hasBegun: Type.Optional(Type.Boolean()),
   /** The ID of that task. */
   taskId: Type.Optional(Nullable(Type.String({ maxLength: 64 }))),
-  /** For file moves: the used bytes of each subvolume at the first order; null if they were unknown. */
+  /** Only in stored plans: the used bytes of each subvolume at the first order; null if they were unknown. */
   heldBefore: Type.Optional(Type.Array(Nullable(Type.Number()))),
   /** For an add-brick: about how many directories its volume had. Missing if they were few or not counted. */
   directories: Type.Optional(Type.Integer({ minimum: 0 })),
   /** For completed file moves: the bytes moved by all servers. Missing if one of them did not report them. */
   movedBytes: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** For the step that verifies a move: its result. */
+  /** Only in stored plans: the result of the step that verified a move. */
   verification: Type.Optional(Verification),
   /** The earliest time for the next attempt. */
   retryAt: Nullable(Milliseconds),

@@ -17,7 +17,8 @@ export const emptyingSteps = [
   /** Marks a subvolume as leaving, so that it receives no new files. It moves none. */
   defineStep('remove-brick-start', {
     fields: { ...onVolume, ...removal },
-    describe: ({ volume, bricks }) => `mark ${specsOf(bricks)} of ${volume} as leaving`,
+    describe: ({ volume, bricks }) =>
+      `start the removal of ${specsOf(bricks)} from ${volume}, so that they get no new files`,
     traits: ['isRearranging'],
   }),
   /** Searches a leaving brick for remaining files, which its removal takes out of the volume. */

@@ -1,7 +1,6 @@
 // The chore by which a brick takes part in a scrub (report/scrub.ts), and the order of its tasks.
 import { type Static, Type } from 'typebox';
-import { CensusId, CensusKey } from '../report/census.ts';
-import { type BrickScrub, mostBricksInSet, type ScrubResult } from '../report/scrub.ts';
+import { type BrickScrub, ListKey, mostBricksInSet, ScrubId, type ScrubResult } from '../report/scrub.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { BrickName } from './brick-name.ts';
 import { defineStep } from './define-step.ts';
@@ -22,7 +21,7 @@ export const ScrubScope = Type.Object({
   /** 0 unless the volume is dispersed. */
   redundancy: Type.Integer({ minimum: 0 }),
   /** The whole subvolume, in its order. A key is null until its brick has reported it. */
-  bricks: Type.Array(Type.Object({ ...BrickName.properties, key: Nullable(CensusKey) }), {
+  bricks: Type.Array(Type.Object({ ...BrickName.properties, key: Nullable(ListKey) }), {
     minItems: 2,
     maxItems: mostBricksInSet,
   }),
@@ -43,7 +42,7 @@ export const scrubBrick = defineStep('scrub-brick', {
   fields: {
     ...onBrick,
     /** The first `list` of another scrub replaces that of the brick. */
-    scrub: CensusId,
+    scrub: ScrubId,
     /** After `pause` or a restart, the same task goes on where it was. */
     task: OneOf(['list', 'compare', 'pause', 'close']),
     /** For `list` and `compare`. */

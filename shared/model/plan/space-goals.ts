@@ -23,8 +23,7 @@ const ofDisk = { server: ServerName, mountPoint: AbsolutePath };
 const ofDiskSize = { ...ofDisk, sizeBytes: Nullable(Type.Integer({ minimum: 1 })) };
 
 const replacing = [...placing, 'replace-brick', 'heal'] as const;
-const moving = ['set-option', 'set-throttle', 'record-files', 'verify-files'] as const;
-// Stored plans of 0.3.0 have a census around a rebalance too.
+const moving = ['set-option', 'set-throttle'] as const;
 const rebalancing = [...moving, 'fix-layout', 'rebalance'] as const;
 const removing = [
   ...moving,

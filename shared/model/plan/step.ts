@@ -5,12 +5,12 @@ import { Type } from 'typebox';
 import type { ServerName } from '../names.ts';
 import type { NewBrick } from './brick-name.ts';
 import { brickSteps, proveExpansion } from './brick-steps.ts';
-import { censusSteps } from './census-steps.ts';
 import { choreSteps } from './chore-steps.ts';
 import { copySteps } from './copy-steps.ts';
 import { crashSteps } from './crash-steps.ts';
 import type { ChangedSection, StepIn, StepTrait } from './define-step.ts';
 import { diskSteps } from './disk-steps.ts';
+import { formerSteps } from './former-steps.ts';
 import { levelCopies } from './level-copies.ts';
 import { poolSteps } from './pool-steps.ts';
 import { emptyingSteps, taskSteps } from './removal-steps.ts';
@@ -30,7 +30,6 @@ const records = [
   repairFiles,
   levelCopies,
   ...emptyingSteps,
-  ...censusSteps,
   scrubBrick,
   ...taskSteps,
   ...diskSteps,
@@ -47,6 +46,7 @@ const records = [
   ...crashSteps,
   ...wasteSteps,
   restoreAcls,
+  ...formerSteps,
 ];
 
 export type Step = StepIn<typeof records>;
@@ -96,7 +96,6 @@ export const movesFiles = testFor('movesFiles');
 export const renewsLayout = testFor('renewsLayout');
 export const isRearranging = testFor('isRearranging');
 export const startsHeals = testFor('startsHeals');
-export const isOfCensus = testFor('isOfCensus');
 export const isOfSession = testFor('isOfSession');
 export const isDoneWithoutVolume = testFor('isDoneWithoutVolume');
 

@@ -41,9 +41,7 @@ export const BrickWalk = Type.Object({
   hasMore: Type.Boolean(),
   /** The holes of sparse files, in the last complete pass or the current one. Missing if none were seen. */
   holeBytes: Type.Optional(Type.Integer({ minimum: 0 })),
-  /** Whether a file had several names in one of these two passes. Missing if none had. */
-  hasHardLinks: Type.Optional(Type.Boolean()),
-  /** The same for a default ACL below the root. */
+  /** Whether one of these two passes saw a default ACL below the root. Missing if none did. */
   hasDefaultAcls: Type.Optional(Type.Boolean()),
   /** Of the last complete pass. Missing before it. */
   usage: Type.Optional(BrickUsage),

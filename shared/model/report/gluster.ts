@@ -5,7 +5,6 @@ import { AbsolutePath, PeerUuid, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
 import { Volume } from '../volume/volume.ts';
 import { FoundFiles } from './brick-walk.ts';
-import { BrickCensus } from './census.ts';
 import { DamagedFiles } from './damaged-files.ts';
 import { DirectoryJob } from './directory-job.ts';
 import { BrickMove, DoubtfulFile, mostDoubtfulFiles, UnsettledMove } from './moves.ts';
@@ -79,8 +78,6 @@ export const Gluster = Type.Object({
   interruptedMoves: Type.Optional(Type.Array(InterruptedMove, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   directoryJobs: Type.Optional(Type.Array(DirectoryJob, { minItems: 1, maxItems: mostEntries })),
-  /** Missing as above. */
-  censuses: Type.Optional(Type.Array(BrickCensus, { minItems: 1, maxItems: mostEntries })),
   /** Missing as above. */
   moves: Type.Optional(Type.Array(BrickMove, { minItems: 1, maxItems: mostEntries })),
   /** The newest of the last week. Missing as above. */

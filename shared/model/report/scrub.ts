@@ -2,7 +2,12 @@
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, VolumeId, VolumeName } from '../names.ts';
 import { Nullable, OneOf } from '../schema.ts';
-import { CensusId, CensusKey } from './census.ts';
+
+/** Also the name of a file. */
+export const ScrubId = Type.String({ maxLength: 160, pattern: '^[A-Za-z0-9][A-Za-z0-9_.-]*$' });
+
+/** Random for each brick. Another server needs it to read the lists. */
+export const ListKey = Type.String({ pattern: '^[0-9a-f]{32}$' });
 
 /** A result names at most this many differences, and fewer if their paths are long. */
 export const mostDifferences = 200;
@@ -100,11 +105,11 @@ export type ScrubProgress = Static<typeof ScrubProgress>;
 
 /** The part of one brick, from its first `list` until `close`. */
 export const BrickScrub = Type.Object({
-  id: CensusId,
+  id: ScrubId,
   volume: VolumeName,
   volumeId: VolumeId,
   path: AbsolutePath,
-  key: CensusKey,
+  key: ListKey,
   /** The round of its newest complete list, or 0. */
   listed: Count,
   running: Nullable(OneOf(['list', 'compare', 'close'])),

@@ -2,9 +2,8 @@
 // (report/scrub.ts). Times are ms since 1970.
 import { type Static, Type } from 'typebox';
 import { VolumeId } from '../names.ts';
-import { CensusId } from '../report/census.ts';
 import { CrashId } from '../report/crash.ts';
-import { ScrubResult } from '../report/scrub.ts';
+import { ScrubId, ScrubResult } from '../report/scrub.ts';
 import { Nullable, OneOf } from '../schema.ts';
 
 const Time = Type.Integer({ minimum: 0 });
@@ -20,7 +19,7 @@ export const scrubReasons = ['crash', 'heal', 'recheck', 'request', 'schedule'] 
 const ScrubJob = Type.Object({
   ...Extent.properties,
   /** That of the lists on the bricks. */
-  id: CensusId,
+  id: ScrubId,
   reason: OneOf(scrubReasons),
   askedAt: Time,
   /** The crashes that it began after, and whose windows it covers. */

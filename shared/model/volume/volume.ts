@@ -125,6 +125,11 @@ export function hasQuota(volume: Pick<Volume, 'options'>): boolean {
   return isOptionOn(volume, 'features.quota', false);
 }
 
+/** The free space below which a subvolume gets no new files. */
+export function freeDiskLimit({ options }: Pick<Volume, 'options'>): string {
+  return options['cluster.min-free-disk'] ?? '10%';
+}
+
 export const lookupOption = 'cluster.lookup-optimize';
 /** While Mortar empties a subvolume, it has the first brick of that as HOST:PATH. */
 export const leavingOption = 'user.mortar-leaving';

@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { journalEntries } from '../../../coordinator/loop/journal-entries.ts';
 import { removalApproved, run } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
-import { activateOnce, stateOf } from '../../support/plans/simulated-pool.ts';
+import { activate, stateOf } from '../../support/plans/simulated-pool.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { serveOnPort } from './served-state.ts';
 
@@ -66,7 +66,7 @@ test('a plan that fails is stopped first, and has ended when that is done, in th
   const told: string[] = [];
   for (let turn = 0; turn < 5; turn += 1) {
     const before = { plans: pool.memory.plans, decisions: [] };
-    const entries = journalEntries(before, activateOnce(pool, quiet), pool.now);
+    const entries = journalEntries(before, activate(pool, quiet), pool.now);
     told.push(...entries.filter(({ plan }) => plan !== null).map(({ event }) => event));
     pool.now += 1000;
   }

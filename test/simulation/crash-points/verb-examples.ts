@@ -4,7 +4,7 @@
 import { present } from '../../../shared/lib/assert.ts';
 import type { AbsolutePath, PeerUuid } from '../../../shared/model/names.ts';
 import type { StepKind } from '../../../shared/model/plan/step.ts';
-import { censusExamples } from './census-examples.ts';
+import { leavingOption } from '../../../shared/model/volume/volume.ts';
 import { choreExamples } from './chore-examples.ts';
 import { copyExamples } from './copy-examples.ts';
 import { blankDisk, type CrashWorld, names, self, stranger, volumeIn } from './crash-world.ts';
@@ -24,6 +24,7 @@ const [b3, b4] = ['/bricks/b3' as AbsolutePath, '/bricks/b4' as AbsolutePath];
 const oldBrick = { host: self, path: '/bricks/b1/vol1' as AbsolutePath };
 const secondSet = names.map((host) => ({ host, path: '/bricks/b2/vol1' as AbsolutePath }));
 const specs = secondSet.map(({ host, path: at }) => `${host}:${at}`).join(' ');
+const markSecondSet = `volume set vol1 ${leavingOption} ${specs.split(' ')[0]}`;
 const path = (text: string) => text as AbsolutePath;
 
 export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[] } = {
@@ -34,6 +35,7 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'scrub-brick': [],
   'grow-layers': [],
   'restore-acls': [],
+  ...{ 'former-step': [], 'former-rebalance': [] },
   ...{ 'stage-saved': [], 'restore-saved': [], 'clear-restore': [], 'delete-saved': [] },
   ...{ 'count-waste': [], 'check-waste': [], 'check-open-files': [], 'free-waste': [], 'empty-trash': [] },
   'make-brick-directory': [
@@ -163,12 +165,11 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   'provide-disk': logicalVolumeExamples,
   'remove-brick-start': [
     {
-      name: 'begin to empty a subvolume',
+      name: 'mark a subvolume as leaving',
       prepare: ({ pool }) => ({
         kind: 'remove-brick-start',
         server: self,
         ...volumeIn(pool),
-        taskIdBefore: null,
         brickCountBefore: 6,
         bricks: secondSet,
       }),
@@ -203,21 +204,24 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
       },
     },
   ],
-  'remove-brick-stop': [
-    {
-      name: 'give up a removal',
-      async prepare(world) {
-        await world.gluster(`volume remove-brick vol1 ${specs} start`);
-        return {
-          kind: 'remove-brick-stop',
-          server: self,
-          ...volumeIn(world.pool),
-          brickCountBefore: 6,
-          bricks: secondSet,
-        };
-      },
+  'remove-brick-stop': (
+    [
+      ['give up a removal of GlusterFS', `volume remove-brick vol1 ${specs} start`],
+      ['remove the mark of a subvolume', markSecondSet],
+    ] as const
+  ).map(([name, command]) => ({
+    name,
+    async prepare(world) {
+      await world.gluster(command);
+      return {
+        kind: 'remove-brick-stop',
+        server: self,
+        ...volumeIn(world.pool),
+        brickCountBefore: 6,
+        bricks: secondSet,
+      };
     },
-  ],
+  })),
   'rebalance-stop': [
     {
       name: 'stop a rebalance',
@@ -265,7 +269,6 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
   ...sessionExamples,
   ...snapshotExamples,
   ...endingExamples,
-  ...censusExamples,
   ...choreExamples,
   ...upkeepExamples,
 };
@@ -273,4 +276,6 @@ export const verbExamples: { readonly [K in StepKind]: readonly VerbExample<K>[]
 async function emptySecondSet(world: CrashWorld): Promise<void> {
   await world.gluster(`volume remove-brick vol1 ${specs} start`);
   await world.pass(100_000);
+  await world.gluster(`volume remove-brick vol1 ${specs} stop`);
+  await world.gluster(markSecondSet);
 }

@@ -1,6 +1,7 @@
 // The files that clients write, and their location: each file is in one subvolume, on the bricks that were up. Acknowledged files are
 // remembered, so laws can check their number of copies.
 
+import { leavingOption } from '../../../shared/model/volume/volume.ts';
 import { indexOf, isBrickUp } from './bricks.ts';
 import { type Disk, freeBytesOf, makeFileNode, putData, removeData, setEntry } from './disk.ts';
 import { directoryAt } from './machine.ts';
@@ -68,12 +69,15 @@ export function newestConfig(world: World, volume: string): VolumeConfig | null 
   return newest;
 }
 
+/** The volfile filter of the agents makes the mark of Mortar act like a removal. */
+export function isLeaving({ options }: VolumeConfig, set: readonly BrickConfig[]): boolean {
+  return set.some((brick) => brick.isDecommissioned || brickName(brick) === options.get(leavingOption));
+}
+
 function chooseSubvolume(world: World, config: VolumeConfig): BrickConfig[] | null {
   const layout = world.layouts.get(config.id);
   const sets = subvolumesOf(config).filter(
-    (set) =>
-      set.some((brick) => layout?.has(brickName(brick))) &&
-      !set.some(({ isDecommissioned }) => isDecommissioned),
+    (set) => set.some((brick) => layout?.has(brickName(brick))) && !isLeaving(config, set),
   );
   const hashed = sets[Math.floor(world.random() * sets.length)];
   if (!hashed || freeShareOf(world, config, hashed, 0) >= minFreeShare) return hashed ?? null;

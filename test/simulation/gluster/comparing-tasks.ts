@@ -1,12 +1,10 @@
-// The answers to the tasks that compare files. Simulated moves lose none, and all copies are equal.
+// The answers to the tasks that compare files. All simulated copies are equal.
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { cleanComparison } from '../../support/reports/comparisons.ts';
 import type { TaskAnswers } from './task-answer.ts';
 
 const none = { count: 0, examples: [] };
 
 export const comparingTasks = {
-  census: () => cleanComparison,
   'scrub-list': () => ({ entries: 1, bytes: 0, foreign: [] }),
   'scrub-fetch': () => {},
   'scrub-look': () => {},

@@ -1,4 +1,4 @@
-// `volume remove-brick`: start, status, stop and commit of the simulated Gluster. A commit drops all remaining files on the bricks; the
+// `volume remove-brick`: start, status, stop, commit and force of the simulated Gluster. The last two drop all remaining files on the bricks; the
 // caller must check that they are empty.
 import { type Answer, type Failure, leaf, reply, usage, xml } from './answer.ts';
 import { wake } from './background.ts';
@@ -26,7 +26,7 @@ const form = 'volume remove-brick <VOLNAME> [replica <COUNT>] <BRICK> ... <start
 export async function removeBrick(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
   const [name = '', ...rest] = words;
   const verb = rest.pop() ?? '';
-  if (!['start', 'status', 'stop', 'commit'].includes(verb)) return usage(form);
+  if (!['start', 'status', 'stop', 'commit', 'force'].includes(verb)) return usage(form);
   const config = origin.volumes.get(name);
   if (!config) return refuse(`Volume ${name} does not exist`, 0);
   const unknown = rest.find((brick) => !config.bricks.some((known) => brickName(known) === brick));
@@ -35,7 +35,8 @@ export async function removeBrick(world: World, origin: Daemon, words: readonly 
     case 'start':
       return start(world, origin, config, rest);
     case 'commit':
-      return commit(world, origin, config, rest);
+    case 'force':
+      return commit(world, origin, config, rest, verb === 'force');
     default:
       return look(world, origin, config, verb as 'status' | 'stop');
   }
@@ -112,14 +113,18 @@ async function commit(
   origin: Daemon,
   config: VolumeConfig,
   bricks: readonly string[],
+  isForced: boolean,
 ): Promise<Answer> {
   const { name } = config;
+  const shape = whyNotWholeSets(config, bricks);
+  if (shape) return refuse(shape, 0);
   const id = origin.tasks.get(name)?.id ?? nullUuid;
   const failure = await runTransaction(world, origin, {
     volume: name,
     style: 'Pre Validation failed on',
     validate: (daemon) =>
       withVolume(daemon, name, (own) => {
+        if (isForced) return null;
         const task = daemon.tasks.get(name);
         if (task?.status === 'started') return "use 'force' option as migration is in progress";
         if (task?.status === 'failed') return "use 'force' option as migration has failed";
@@ -129,14 +134,14 @@ async function commit(
     commit: (daemon) =>
       withVolume(daemon, name, (own) => {
         const [gone, kept] = partition(own.bricks, (brick) => bricks.includes(brickName(brick)));
-        forgetTask(daemon, name);
+        if (!isForced) forgetTask(daemon, name);
         storeVolume(daemon, nextGeneration(own, { bricks: kept }));
         for (const brick of gone) if (brick.uuid === daemon.uuid) stopBrick(daemon, name, brick);
         return null;
       }),
   });
   if (failure) return refuse(failure.text, failure.errno);
-  return success('Remove Brick commit successful', id);
+  return success(`Remove Brick commit${isForced ? ' force' : ''} successful`, id);
 }
 
 async function look(

@@ -93,7 +93,6 @@ const localKinds: ReadonlySet<StepKind> = new Set([
   'request-heal',
   'resume-heals',
   'check-emptied',
-  'take-census',
   'scrub-brick',
   'prove-expansion',
   'remove-brick-stop',

@@ -22,14 +22,10 @@ export const keepsThrottles: LawMaker = ({ plans, truth }) => {
         for (const { volume, policy } of happening.change.policies) policies.set(volume, policy);
         return happening.change.plans.map(judgeStart).find((sentence) => sentence !== null) ?? null;
       }
-      if ((happening.kind !== 'command' && happening.kind !== 'begun') || happening.order === null)
-        return null;
+      if (happening.kind !== 'begun') return null;
       const { order, server } = happening;
-      // A rebalance runs no command of GlusterFS.
-      const isStart =
-        happening.kind === 'begun' ? order.step.kind === 'rebalance' : / start\b/.test(happening.args);
       const record = plans.get(order.plan);
-      if (record === undefined || !movesFiles(order.step) || !isStart) return null;
+      if (record === undefined || order.step.kind !== 'rebalance') return null;
       const wanted = throttleBefore(stepsOf(record), order.stepIndex);
       if (wanted === null) return null;
       const { volume: name, volumeId } = order.step;
@@ -43,7 +39,7 @@ export const keepsThrottles: LawMaker = ({ plans, truth }) => {
     if (startedAt === null || started.has(plan.id)) return null;
     started.add(plan.id);
     for (const [index, step] of plan.steps.entries()) {
-      if (!movesFiles(step)) continue;
+      if (step.kind !== 'rebalance') continue;
       const asked = plan.goal.kind === 'rebalance' ? plan.goal.throttle : null;
       const wanted = asked ?? policies.get(step.volume)?.longWork.throttle ?? null;
       const planned = throttleBefore(plan.steps, index);
@@ -53,12 +49,10 @@ export const keepsThrottles: LawMaker = ({ plans, truth }) => {
   }
 };
 
-function movesFiles(step: Step): step is Extract<Step, { kind: 'rebalance' | 'remove-brick-start' }> {
-  return step.kind === 'rebalance' || step.kind === 'remove-brick-start';
-}
-
 /** The steps of one rebalance share a throttle. */
 function throttleBefore(steps: readonly Step[], index: number): string | null {
-  const before = steps.slice(0, index).findLast(({ kind }) => kind !== 'rebalance');
+  const before = steps
+    .slice(0, index)
+    .findLast(({ kind }) => kind !== 'rebalance' && kind !== 'remove-brick-start');
   return before?.kind === 'set-throttle' ? before.throttle : null;
 }

@@ -45,6 +45,8 @@ export const keepsWindows: LawMaker = ({ plans: records }) => {
   function judgeOrder({ id, plan, stepIndex, step, issuedAt }: Order): string | null {
     // Moves that were interrupted continue at any time, as they would have without the interruption.
     if (step.kind === 'rebalance' && (records.get(plan)?.steps[stepIndex]?.reminders ?? 0) > 0) return null;
+    // The removal has begun with its mark.
+    if (step.kind === 'rebalance' && step.isEmptying) return null;
     if (!(longWork.includes(step.kind) || 'fixesLayout' in step) || !('volume' in step)) return null;
     const policy = policies.get(step.volume);
     if (policy?.window == null || policy.longWork.outsideWindow === 'start') return null;

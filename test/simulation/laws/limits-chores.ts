@@ -10,7 +10,6 @@ const modesOf: { readonly [K in StepKind]?: readonly Policy['mode'][] } = {
   'resume-heals': ['plan', 'auto'],
   'create-snapshot': ['plan', 'auto'],
   'delete-snapshot': ['plan', 'auto'],
-  'take-census': ['off', 'plan', 'auto'],
   'stop-moves': ['off', 'plan', 'auto'],
   'scrub-brick': ['off', 'plan', 'auto'],
   'trim-thin-pool': ['plan', 'auto'],

@@ -31,11 +31,9 @@ export const movesWithConsent: LawMaker = ({ stored }) => {
         const { server, order } = happening;
         return allowed.has(order.plan) ? null : `${server} moves files for ${order.id} without consent`;
       }
-      if (happening.kind !== 'command' || !moving.test(happening.args)) return null;
-      const { server, args, order } = happening;
-      return allowed.has(order?.plan ?? '')
-        ? null
-        : `${server} runs "${args}" for ${order?.id} without consent`;
+      if (happening.kind !== 'command' || happening.order === null || !moving.test(happening.args))
+        return null;
+      return `${happening.server} runs "${happening.args}" for ${happening.order.id}, which moves files without guards`;
     },
   };
 };

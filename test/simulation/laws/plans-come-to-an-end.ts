@@ -1,10 +1,12 @@
 // Law 7: after any crash a plan finishes, or fails with a reason, without manual work. If a plan is "done", every glusterd has its bricks,
 // and each one with a part of the volume has finished a rebalance of that time.
+
 import { brickSpec } from '../../../coordinator/core/cluster/cluster.ts';
 import type { BrickName } from '../../../shared/model/plan/brick-name.ts';
 import type { Order } from '../../../shared/model/plan/order.ts';
 import { isUnderWay, type PlanRecord, type StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { Step, StepOf } from '../../../shared/model/plan/step.ts';
+import { leavingOption } from '../../../shared/model/volume/volume.ts';
 import type { LawMaker } from './law.ts';
 
 export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
@@ -49,9 +51,6 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
         if (unused === undefined) continue;
         return `${plan.id} is said to be done, and no layout has ${unused.brick}`;
       }
-      // A volume shows only its last task.
-      if (isTask(step) && plan.steps.slice(index + 1).some(({ kind }) => kind === 'remove-brick-start'))
-        continue;
       for (const name of truth.members()) {
         // A glusterd that was off gets the changes when it is connected to another one again.
         if (truth.isAlone(name)) continue;
@@ -122,7 +121,9 @@ export const plansComeToAnEnd: LawMaker = ({ plans, truth }) => {
           : `does not show the throttle ${step.throttle}`;
       case 'remove-brick-commit': {
         const left = step.bricks.map(brickSpec).find((spec) => bricks.includes(spec));
-        return left === undefined ? null : `still has ${left}`;
+        if (left !== undefined) return `still has ${left}`;
+        const mark = volume?.options.get(leavingOption);
+        return step.bricks.some((brick) => brickSpec(brick) === mark) ? `still marks ${mark}` : null;
       }
       case 'fix-layout': {
         const before = progress?.taskIdBefore ?? step.taskIdBefore;

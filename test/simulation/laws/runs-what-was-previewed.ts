@@ -93,7 +93,6 @@ function deedOf(step: Step, planned: Step, { plan: { goal } }: PlanRecord): stri
     'beginsAnew',
     'daemonsToStart',
     'isHealed',
-    'census',
     'move',
     'sparesOpenFiles',
     'mayGoUnheld',

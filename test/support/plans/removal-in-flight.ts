@@ -1,4 +1,4 @@
-// An approved plan that removes a subvolume, to test the handling of its orders and of Gluster's task.
+// An approved plan that removes a subvolume, to test the handling of its orders.
 
 import { approvePlan } from '../../../coordinator/core/decisions/approve-plan.ts';
 import { cancelPlan } from '../../../coordinator/core/execution/cancel-plan.ts';

@@ -3,12 +3,11 @@
 
 import type { Reconciliation, State } from '../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../coordinator/core/reconcile.ts';
-import { type BrickName, type NewBrick, placeOf } from '../../../shared/model/plan/brick-name.ts';
+import { type BrickName, type NewBrick, placeOf, specsOf } from '../../../shared/model/plan/brick-name.ts';
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { isOfCensus, probedServer } from '../../../shared/model/plan/step.ts';
-import type { Report } from '../../../shared/model/report/report.ts';
-import { changelogOption, ownChangelogValue } from '../../../shared/model/volume/changelog.ts';
+import { probedServer } from '../../../shared/model/plan/step.ts';
+import { leavingOption } from '../../../shared/model/volume/volume.ts';
 import {
   buildState,
   type ClusterSpec,
@@ -17,7 +16,6 @@ import {
   type StateSpec,
   type VolumeSpec,
 } from '../clusters/cluster-builder.ts';
-import { type Census, withCensuses } from '../reports/censuses.ts';
 import { changeMoves, obeyMove } from '../reports/moves.ts';
 
 export interface SimulatedPool {
@@ -27,7 +25,6 @@ export interface SimulatedPool {
   /** The coordinator's state between activations. */
   memory: Pick<State, 'plans' | 'orders' | 'outcomes' | 'crossedSince' | 'emergencySince'>;
   readonly orders: Order[];
-  readonly census: Census;
   /** Returns an outcome that replaces the real one; undefined carries out the order. */
   interfere: (order: Order) => Outcome['kind'] | 'lost' | undefined;
 }
@@ -45,36 +42,17 @@ export function createPool(cluster: ClusterSpec): SimulatedPool {
       emergencySince: new Map(),
     },
     orders: [],
-    census: { tasks: [], results: {} },
     interfere: () => undefined,
   };
 }
 
 /** Returns the state with current reports. */
 export function stateOf(pool: SimulatedPool, spec: StateSpec = {}): State {
-  const change = (report: Report) => (spec.change ?? ((same) => same))(withCensuses(report, pool.census));
-  return buildState(pool.cluster, { ...spec, change, now: pool.now, rest: { ...pool.memory, ...spec.rest } });
-}
-
-function isAtCensus({ plan, steps, status }: PlanRecord): boolean {
-  const step = plan.steps[steps.findIndex((each) => each.status !== 'done')];
-  return status === 'running' && step !== undefined && isOfCensus(step);
-}
-
-/** The same as `activateOnce`, but a census takes no time: activations are repeated while they only advance one. */
-export function activate(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
-  const tasks = pool.census.tasks.length;
-  const result = activateOnce(pool, spec);
-  const isCensus = ({ id, step }: Order) => isOfCensus(step) && pool.memory.outcomes.get(id)?.kind === 'done';
-  const hasAdvanced =
-    result.orders.length === 0
-      ? pool.census.tasks.slice(tasks).some(({ task }) => task !== 'close') || result.plans.some(isAtCensus)
-      : result.orders.every(isCensus);
-  return hasAdvanced ? activate(pool, spec) : result;
+  return buildState(pool.cluster, { ...spec, now: pool.now, rest: { ...pool.memory, ...spec.rest } });
 }
 
 /** Runs one activation: stores its conclusions and carries out its orders. */
-export function activateOnce(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
+export function activate(pool: SimulatedPool, spec: StateSpec = {}): Reconciliation {
   // A loop that waits for a step must fail instead of hanging.
   if (++pool.activations > 5_000) throw new Error('the pool was activated 5,000 times');
   const result = reconcile(stateOf(pool, spec), pool.now);
@@ -88,7 +66,6 @@ export function activateOnce(pool: SimulatedPool, spec: StateSpec = {}): Reconci
     const outcome = carryOut(pool, order);
     if (outcome !== null) outcomes.set(order.id, outcome);
   }
-  for (const { step } of result.ordersToSend) if (step.kind === 'take-census') pool.census.tasks.push(step);
   const { crossedSince, emergencySince } = result;
   pool.memory = { plans, orders, outcomes, crossedSince, emergencySince };
   return result;
@@ -193,7 +170,9 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       const volume = pool.cluster.volumes[step.volume];
       if (volume === undefined) throw new Error(`no volume ${step.volume}`);
       const isNew = step.kind === 'remove-brick-start';
-      volume.rebalance = isNew ? { taskId: `task-${pool.now}`, status: 'started' } : {};
+      const { [leavingOption]: mark, ...options } = volume.options ?? {};
+      if (!isNew && mark === undefined) volume.rebalance = {};
+      volume.options = isNew ? { ...options, [leavingOption]: specsOf(step.bricks.slice(0, 1)) } : options;
       volume.leaving = isNew ? step.bricks.map((brick) => specIn(brick, volume)) : [];
       if (step.kind !== 'remove-brick-commit') return;
       const gone = step.bricks.map((brick) => specIn(brick, volume));
@@ -249,16 +228,6 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       if (volume === undefined || step.volumeId === null) throw new Error(`no volume ${step.volume}`);
       if (step.kind === 'start-volume') volume.status = 'started';
       else volume.options = { ...volume.options, [step.option]: step.value };
-      return;
-    }
-    case 'record-files':
-    case 'verify-files': {
-      const volume = pool.cluster.volumes[step.volume];
-      if (volume === undefined || volume.options?.[changelogOption] === 'on') return;
-      volume.options = {
-        ...volume.options,
-        [changelogOption]: step.kind === 'record-files' ? ownChangelogValue : 'off',
-      };
       return;
     }
     case 'set-share': {

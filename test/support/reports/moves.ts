@@ -6,8 +6,8 @@ import type { ClusterSpec } from '../clusters/cluster-spec.ts';
 
 /** As an agent, keeps the newest move of each brick, and continues the counts of one with the same ID. */
 export function obeyMove(cluster: ClusterSpec, step: StepOf<'rebalance' | 'stop-moves'>): void {
-  const { server, volume, volumeId } = step;
-  const [id, path] = [present(step.move, 'the ID of a move'), present(step.path, 'the brick of a move')];
+  const { server, volume, volumeId, path } = step;
+  const id = present(step.move, 'the ID of a move');
   const own = cluster.moves?.[server];
   const last = own?.moves?.find((move) => move.id === id);
   if (step.kind === 'stop-moves' ? last?.status !== 'running' : last && last.status !== 'stopped') return;

@@ -34,7 +34,7 @@ const privilegedFolders = [
     'locks',
     'hold',
   ]
-    .concat('proof', 'replication', 'glusterd', 'volumes', 'scrub', 'census', 'waste', 'shares', 'slots')
+    .concat('proof', 'replication', 'glusterd', 'volumes', 'scrub', 'waste', 'shares', 'slots')
     .map((name) => `work/${name}`),
   ...['observers', 'orders', 'reader'],
 ].map((name) => `agent/privileged/${name}`);

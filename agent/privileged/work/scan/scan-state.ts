@@ -41,9 +41,7 @@ export const ScanState = Type.Object({
   /** The holes of sparse files in the last complete pass, and in the current one. */
   passedHoleBytes: Count,
   holeBytes: Count,
-  /** The start of the last pass that saw a file with several names. */
-  linkedPass: Type.Optional(Count),
-  /** The same for a default ACL. */
+  /** The start of the last pass that saw a default ACL. */
   aclPass: Type.Optional(Count),
   /** The usage in the last complete pass, and in the current one. */
   usage: Type.Optional(BrickUsage),
@@ -65,7 +63,6 @@ export interface Turn {
   /** Of the whole pass so far. */
   readonly tally: UsageTally;
   readonly holeBytes: number;
-  readonly hasHardLinks: boolean;
   readonly hasDefaultAcls: boolean;
   readonly suspects: readonly Suspect[];
   /** Whether it has left out suspects whose paths are too long. */
@@ -136,12 +133,10 @@ export function afterTurn(before: ScanState, turn: Turn, now: number): ScanState
     // A single file can have a hole of 8 EiB.
     holeBytes: Math.min(Number.MAX_SAFE_INTEGER, before.holeBytes + turn.holeBytes),
     tally: turn.tally,
-    ...(turn.hasHardLinks && { linkedPass: before.beganAt }),
     ...(turn.hasDefaultAcls && { aclPass: before.beganAt }),
   };
   if (turn.cursor !== null) return state;
   const ended = { ...state, endedAt: Math.round(now), tally: emptyTally, hadMore: state.hasMore };
-  // Gates take a complete pass as the proof that a brick has no hard links.
   if (state.hasGap) return ended;
   return {
     ...ended,
@@ -152,7 +147,7 @@ export function afterTurn(before: ScanState, turn: Turn, now: number): ScanState
 }
 
 export function reportOf(state: ScanState): BrickWalk {
-  const { passed, linkedPass, aclPass, entries, usage } = state;
+  const { passed, aclPass, entries, usage } = state;
   const holeBytes = Math.max(state.passedHoleBytes, state.holeBytes);
   // Only a complete pass without them shows that they are gone.
   const isCurrent = (pass: number | undefined): boolean =>
@@ -163,7 +158,6 @@ export function reportOf(state: ScanState): BrickWalk {
     ...summarize(state.watched),
     hasMore: state.hadMore || state.hasMore,
     ...(holeBytes > 0 && { holeBytes }),
-    ...(isCurrent(linkedPass) && { hasHardLinks: true }),
     ...(isCurrent(aclPass) && { hasDefaultAcls: true }),
     ...(usage && { usage }),
   };

@@ -7,7 +7,6 @@ import { maxExampleChars, mostWatched } from '../../../../shared/model/report/br
 import { attribute, gfidIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, lettersOfText, pathOf, textOf } from '../../brick/entry.ts';
 import { isLinkPath } from '../../brick/handles.ts';
-import { sleep } from '../../brick/limit-rate.ts';
 import { attributeOf, pinnedPath } from '../../brick/system-calls.ts';
 import { openTree, requireBrick, type Tree } from '../../brick/tree.ts';
 import { judgedAttributes, judgeHandle, judgeName, type LinkState, type Sign } from './judge-entry.ts';
@@ -35,8 +34,6 @@ export const scanTasks = { 'scan-turn': readTurn, 'scan-look': lookAtPaths, usag
 const attributes = [...new Set([...judgedAttributes, ...countedAttributes])];
 /** How long a turn may go on to leave a tree that is too deep for a cursor. */
 const overtimeMs = 60_000;
-const renameMs = 20;
-const mostLinkedAtOnce = 64;
 
 /** Reads the next entries of a pass. An entry that cannot be read shows no sign, and does not end the turn. */
 function readTurn(task: TurnTask): Turn {
@@ -44,7 +41,6 @@ function readTurn(task: TurnTask): Turn {
   const tree = openTree(brick, volumeId);
   const [usedAtStart, endsAt] = [usedBytesAt(brick), performance.now() + task.mostMs];
   const tally = createTally(task.tally, task.rules);
-  const hardLinks = watchHardLinks(tree);
   const suspects: Suspect[] = [];
   let [entries, reads, holeBytes, pathChars, hasMore, hasDefaultAcls] = [0, 0, 0, 0, false, false];
   let [cursor, gap]: [Cursor | null, string | null] = [null, null];
@@ -58,7 +54,6 @@ function readTurn(task: TurnTask): Turn {
     entries += 1;
     reads = walked.reads;
     tally.add(walked);
-    hardLinks.add(entry);
     hasDefaultAcls ||= isDirectory(entry) && orUnreadable(() => hasDefaultAcl(entry)) === true;
     // A file may have many names, but has only one handle.
     if (isHandle && isFile(entry)) holeBytes += Math.max(0, entry.status.size - entry.status.usedBytes);
@@ -94,7 +89,6 @@ function readTurn(task: TurnTask): Turn {
     gap,
     usedBytes,
     tally: tally.sum(),
-    hasHardLinks: hardLinks.hasAny(),
     hasDefaultAcls,
   };
 }
@@ -147,25 +141,6 @@ function linkStateOf(tree: Tree, entry: Entry): LinkState {
   const target = isDirectory(entry) ? tree.inodeOfHandle(gfid, true) : own;
   if (target === null) return 'unknown';
   return target === entry.status.inode ? 'same' : 'other';
-}
-
-/** Looks twice at each file, because it has two names for a moment while it is renamed. */
-function watchHardLinks(tree: Tree): { add(entry: Entry): void; hasAny(): boolean } {
-  // One of the links is its handle.
-  const hasSeveralNames = (entry: Entry): boolean => entry.status.links > 2 && !isDirectory(entry);
-  const paths: string[] = [];
-  let isCertain = false;
-  function hasAny(): boolean {
-    if (paths.length > 0) sleep(renameMs);
-    isCertain ||= paths.splice(0).some((path) => orUnreadable(() => tree.at(path, {}, hasSeveralNames)));
-    return isCertain;
-  }
-  return {
-    hasAny,
-    add(entry) {
-      if (!isCertain && hasSeveralNames(entry) && paths.push(pathOf(entry)) === mostLinkedAtOnce) hasAny();
-    },
-  };
 }
 
 function orUnreadable<T>(read: () => T): T | 'unreadable' {

@@ -57,10 +57,8 @@ export const rebalanceRule: StepRule<'rebalance'> = {
 
   stop(step, progress, done, plan) {
     const { server, volume, volumeId, path } = step;
-    if (done.includes(step)) return null;
-    return path === undefined
-      ? { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: progress.taskIdBefore ?? null }
-      : { kind: 'stop-moves', server, volume, volumeId, path, move: moveIdOf(plan, step, progress) };
+    const move = moveIdOf(plan, step, progress);
+    return done.includes(step) ? null : { kind: 'stop-moves', server, volume, volumeId, path, move };
   },
 
   workDone(step, cluster) {
@@ -106,8 +104,6 @@ function whyNotYet(step: Rebalance, cluster: Cluster): string | null {
 }
 
 function observe(step: Rebalance, cluster: Cluster): StepObservation {
-  if (step.path === undefined)
-    return failed('an earlier version of Mortar planned this move without guards: request it again');
   const server = serverNamed(cluster, step.server);
   if (server?.isFresh !== true || server.gluster === null)
     return unknown(`no recent data from ${step.server}`);

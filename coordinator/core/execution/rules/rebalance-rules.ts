@@ -4,7 +4,7 @@
 
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { StepProgress } from '../../../../shared/model/plan/plan.ts';
-import type { Step, StepWith } from '../../../../shared/model/plan/step.ts';
+import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { balanceWindowOf } from '../../../../shared/model/policy/policy.ts';
 import { isTaskActive, type RebalanceStatus, type Volume } from '../../../../shared/model/volume/volume.ts';
 import { brickSpec, bricksOf, type Cluster, type ClusterServer, volumeById } from '../../cluster/cluster.ts';
@@ -13,13 +13,12 @@ import { freshReportsOf, type VolumeReport } from '../../cluster/volume-reports.
 import { listed, listNames } from '../../cluster/wording.ts';
 import { closedLayoutGates } from '../../gates/volume-gates.ts';
 import { serversOf } from '../../view/view-volumes.ts';
-import { filesMoved } from '../files-moved.ts';
 import { outcomeWayMs } from '../latest-possible-end.ts';
 import { listServers } from '../observe-change.ts';
 import { failed, running, type StepObservation, type StepRule, unknown } from '../step-rule.ts';
 import { describeStandstill, observeForeignTask, startedTask } from '../volume-task.ts';
 
-type RebalanceTask = StepWith<'renewsLayout'>;
+type RebalanceTask = StepOf<'fix-layout'>;
 
 const completedStates = ['completed', 'fix-layout-completed'] as const;
 const failedStates = ['failed', 'fix-layout-failed'] as const;
@@ -39,7 +38,7 @@ export const fixLayoutRule: StepRule<'fix-layout'> = {
     if (done.includes(step)) return null;
     return { kind: 'rebalance-stop', server, volume, volumeId, sparedTaskId: taskIdBefore };
   },
-  workDone: filesMoved,
+  workDone: () => ({ files: 0, bytes: 0, pending: null, share: null }),
   whyNotYet(step, cluster) {
     const volume = volumeById(cluster, step.volumeId);
     if (volume === undefined) return `no server knows ${step.volume}`;

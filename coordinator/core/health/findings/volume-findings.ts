@@ -5,6 +5,7 @@ import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { unattendedMoves } from '../../../../shared/model/policy/unattended-moves.ts';
+import { markedBricks } from '../../../../shared/model/volume/leaving-mark.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import { isSharded } from '../../../../shared/model/volume/volume.ts';
 import { differInAllowListAlone } from '../../clients/allow-list.ts';
@@ -69,7 +70,7 @@ function findRemoval(state: State, { volume }: ClusterVolume): Finding[] {
   const leaving = volume.bricks.filter(({ isLeaving }) => isLeaving === true).map(brickSpec);
   return [
     makeFinding('removal-open', volume.name, sentence, {
-      as: isSharded(volume) ? 'sharded' : undefined,
+      as: markedBricks(volume).length > 0 ? 'marked' : isSharded(volume) ? 'sharded' : undefined,
       BRICK: leaving,
     }),
   ];

@@ -7,7 +7,11 @@ import { barColumn, FreePercent, sizeColumn } from '../space/space-bar.tsx';
 
 const shownAtOnce = 25;
 
-export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } }: { balance: Balance }) {
+export function BalanceTable({
+  balance: { subvolumes, movingBytes, expectedMs, assumedMs },
+}: {
+  balance: Balance;
+}) {
   return (
     <>
       <Figures
@@ -15,10 +19,10 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
           { name: 'Data to move', value: <Size bytes={movingBytes} /> },
           {
             name: 'Expected duration',
-            value: <Duration ms={expectedMs} />,
+            value: <Duration ms={expectedMs ?? assumedMs ?? null} />,
             note:
               expectedMs === null
-                ? 'unknown until enough data has been moved on this volume'
+                ? 'assumed until enough data has been moved on this volume'
                 : 'at the rate measured on this volume',
           },
         ]}

@@ -75,7 +75,7 @@ export const aboutMoves = {
     cause:
       'A server or a brick went offline during the rebalance, a disk was full or below cluster.min-free-disk, or clients wrote to files while they were moved. Such files stay intact where they are.',
     remedy:
-      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then repeat the shrink or retirement if that was what failed, or else start a new rebalance: mortar volume rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar volume rebalance VOLUME --layout-only.',
+      'Check /var/log/glusterfs/VOLUME-rebalance.log on these servers, and fix the cause. If it names /.trashcan, list that directory with ls -lR through a mount. Repair any half-moved files that Mortar reports. Then start a new rebalance: mortar volume rebalance VOLUME. If no rebalance is needed any more, end this finding with mortar volume rebalance VOLUME --layout-only.',
     actions: ['rebalance', 'fix-layout'],
   },
   'files-half-moved': {
@@ -119,6 +119,12 @@ export const aboutMoves = {
       'To remove the bricks, wait until every file has moved (gluster volume remove-brick VOLUME BRICK status), then commit the removal (gluster volume remove-brick VOLUME BRICK commit). Otherwise, stop the removal: the bricks then stay. If that fails, start the removal again first (gluster volume remove-brick VOLUME BRICK start).',
     ...byRepair,
     cases: {
+      marked: {
+        cause: 'A plan has marked a subvolume as leaving, and could not remove that mark when it ended.',
+        remedy:
+          'The subvolume gets no new files. Remove the mark, and request the shrink again if you still want it.',
+        ...byRepair,
+      },
       sharded: {
         cause: 'A removal of bricks from a sharded volume was started by hand, and not committed.',
         remedy:

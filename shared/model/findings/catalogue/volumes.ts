@@ -3,7 +3,6 @@
 import { minuteMs } from '../../../lib/time.ts';
 import { restartGlusterd, stopGlusterd } from '../glusterd-commands.ts';
 import { aboutAccess } from './access.ts';
-import { aboutCensus } from './census.ts';
 import { aboutCrashes } from './crashes.ts';
 import { aboutExpansions } from './expansions.ts';
 import { byRepair, type FindingKind, restarting } from './finding-kind.ts';
@@ -136,7 +135,6 @@ export const aboutVolumes = {
   ...aboutCrashes,
   ...aboutHeals,
   ...aboutMoves,
-  ...aboutCensus,
   ...aboutScrubs,
   ...aboutRoots,
   ...aboutExpansions,

@@ -15,7 +15,6 @@ import { runCommand } from '../../../../shared/runtime/run-command.ts';
 import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { noAcls } from '../work/acls/no-acls.ts';
-import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
 import { noMoves } from '../work/moves/no-moves.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
@@ -49,7 +48,6 @@ const obeyer = createObeyer({
     disks: noDisks,
     runTask: runTaskWithoutHolds,
     stateDirectory: '/nonexistent',
-    censuses: noCensuses,
     moves: noMoves,
     scrubs: noScrubs,
     waste: noWaste,

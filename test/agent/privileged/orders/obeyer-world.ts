@@ -25,7 +25,6 @@ import {
   withBricks,
 } from '../gluster-stand-in.ts';
 import { noAcls } from '../work/acls/no-acls.ts';
-import { noCensuses } from '../work/census/no-censuses.ts';
 import { noCrashes } from '../work/crash/no-crashes.ts';
 import { noMoves } from '../work/moves/no-moves.ts';
 import { noScrubs } from '../work/scrub/no-scrubs.ts';
@@ -103,7 +102,6 @@ export async function createObeyerWorld(): Promise<ObeyerWorld> {
           disks: noDisks,
           runTask: runTaskWithoutHolds,
           stateDirectory: '/nonexistent',
-          censuses: noCensuses,
           moves: noMoves,
           scrubs: noScrubs,
           waste: noWaste,

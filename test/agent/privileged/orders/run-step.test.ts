@@ -324,7 +324,7 @@ describe('rebalance and stop-moves', () => {
     expect(gluster.changes()).toEqual([]);
   });
 
-  const { path, move: id, ...old } = step;
+  const { path, move: id, ...withoutId } = step;
   const withoutCtime = distInfo.replace(
     'nfs.disable</name>\n            <value>on',
     'features.ctime</name><value>off',
@@ -346,8 +346,7 @@ describe('rebalance and stop-moves', () => {
       distInfo,
       '/etc is not a brick of dist',
     ],
-    ['without an ID', { ...old, path }, '10.3', distInfo, 'is not a brick of dist'],
-    ['without a brick', { ...old, move: id }, '10.3', distInfo, 'is not a brick of dist'],
+    ['without an ID', { ...withoutId, path }, '10.3', distInfo, 'is not a brick of dist'],
   ])('a rebalance is refused %s', async (_, refused, version, info, words) => {
     const { own, move } = await withMoves(version, info);
     expect(await runStep(refused, own)).toEqual({ kind: 'refused', message: expect.stringContaining(words) });

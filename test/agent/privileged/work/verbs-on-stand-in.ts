@@ -13,7 +13,6 @@ import { runTaskWithoutHolds } from '../../../support/agent/run-task.ts';
 import { noDisks } from '../disks/no-disks.ts';
 import { createGlusterStandIn, type GlusterStandIn } from '../gluster-stand-in.ts';
 import { noAcls } from './acls/no-acls.ts';
-import { noCensuses } from './census/no-censuses.ts';
 import { noCrashes } from './crash/no-crashes.ts';
 import { noMoves } from './moves/no-moves.ts';
 import { noScrubs } from './scrub/no-scrubs.ts';
@@ -48,7 +47,6 @@ export async function openVerbs(
       disks: noDisks,
       runTask: runTaskWithoutHolds,
       stateDirectory: '/nonexistent',
-      censuses: noCensuses,
       moves: noMoves,
       scrubs: noScrubs,
       waste: noWaste,

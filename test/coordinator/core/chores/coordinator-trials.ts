@@ -1,12 +1,14 @@
 // For each chore and plan of the table of unasked work, a cluster in which it is due, and those in which it would do harm.
+
 import { withScrubs } from '../../../../coordinator/core/cluster/scrubs.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { healthCheckOption } from '../../../../coordinator/core/redundancy/health-check.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { RiskCode } from '../../../../shared/model/plan/risk.ts';
 import type { StepKind } from '../../../../shared/model/plan/step.ts';
 import type { BrickMove } from '../../../../shared/model/report/moves.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
-import { changelogOption, ownChangelogValue } from '../../../../shared/model/volume/changelog.ts';
+import { suspension } from '../../../../shared/model/volume/health-check.ts';
 import {
   buildState,
   type ClusterSpec,
@@ -72,13 +74,6 @@ const noSnapshots = onVolumes(() => ({ snapshots: [] }));
 const lost = reportingLost('failed');
 const lostOne = (disks?: Parameters<typeof withLostDisk>[0], change = {}) =>
   withVolume(withLostDisk(disks), change);
-
-const leftCensus = inGluster(({ volumes: [volume] }) => ({
-  censuses: volume!.bricks.slice(0, 1).map(({ path }) => ({
-    ...{ id: 'old', volume: volume!.name, volumeId: volume!.id, path, key: 'a'.repeat(32) },
-    ...{ done: [], running: null, problem: null, comparison: null },
-  })),
-}));
 
 const leftMove = (status: BrickMove['status']): Change =>
   inGluster(({ volumes: [volume] }) => ({
@@ -221,7 +216,6 @@ export const coordinatorTrials = {
         scrubbed(scene(cluster(60), bricks('gluster2', { isUp: false }))(spec), {}),
     },
   },
-  'take-census': { step: 'take-census', due: scene(uneven(60, 60), leftCensus) },
   'stop-moves': {
     step: 'stop-moves',
     due: scene(uneven(60, 60), leftMove('running')),
@@ -278,10 +272,10 @@ export const coordinatorTrials = {
   'renew-task': { step: 'fix-layout', due: afterDeadDisk() },
   'restore-option': {
     step: 'set-option',
-    due: scene(withVolume(cluster(60), { options: { [changelogOption]: ownChangelogValue } })),
+    due: scene(withVolume(cluster(60), { options: { [healthCheckOption]: `${suspension}` } })),
     harmful: {
-      'the changelog of an operator': scene(
-        withVolume(cluster(60), { options: { [changelogOption]: 'on' } }),
+      'the interval of an operator': scene(
+        withVolume(cluster(60), { options: { [healthCheckOption]: '60' } }),
       ),
     },
   },

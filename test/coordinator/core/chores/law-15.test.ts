@@ -113,7 +113,7 @@ test('all code that starts a plan, or has a timer as root, is known to the table
   const rowsIn: Record<string, readonly UnaskedId[]> = {
     'decisions/approve-plan.ts': [],
     'decisions/decide-volumes.ts': ['expand', 'rebalance'],
-    'decisions/restore-limit.ts': ['restore-option'],
+    'decisions/restore-health-check.ts': ['restore-option'],
     'decisions/decide-repairs.ts': ['replace-disk', 'renew-task'],
     'goals/repairs/access-repairs.ts': ['keep-access'],
     'goals/repairs/differences/differing-copies-repair.ts': ['repair-heals'],

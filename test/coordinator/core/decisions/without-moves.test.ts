@@ -54,7 +54,7 @@ function conclude(state: State, records: readonly PlanRecord[] = []) {
     ...result,
     planned: result.plans.map(
       ({ plan, status }) =>
-        `${plan.steps.findLast(({ kind }) => kind !== 'verify-files' && kind !== 'prove-expansion')?.kind} ${status}`,
+        `${plan.steps.findLast(({ kind }) => kind !== 'prove-expansion')?.kind} ${status}`,
     ),
     space: result.findings.filter(({ code }) => /^(volume-(full|low)|subvolume-filled|no-room)/.test(code)),
   };

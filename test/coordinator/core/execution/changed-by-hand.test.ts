@@ -118,17 +118,6 @@ describe('a task that has taken the place of ours', () => {
     expect(ordered(pool)).not.toContain('rebalance-stop');
   });
 
-  test('fails a removal, and continues', () => {
-    const pool = removalApproved();
-    run(pool, 3);
-    Object.assign(pool.cluster.volumes.vol1!, {
-      leaving: [],
-      rebalance: { taskId: 'theirs', status: 'started' },
-    });
-    expect(run(pool, 5)).toMatchObject({ status: 'failed', message: expect.stringMatching(/a new task$/) });
-    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start', 'verify-files']);
-  });
-
   test('continues if the plan is cancelled', () => {
     const pool = replacedBy('started');
     cancel(pool);
@@ -140,7 +129,7 @@ describe('a task that has taken the place of ours', () => {
 test('bricks that were removed by force must not be wiped', () => {
   const pool = removalApproved();
   run(pool, 2);
-  pool.interfere = ({ step }) => (step.kind === 'verify-files' ? undefined : 'refused');
+  pool.interfere = ({ step }) => (step.kind.includes('stop') ? undefined : 'refused');
   pool.cluster.volumes.vol1!.bricks.length = 2;
   expect(run(pool, 400).status).toBe('failed');
   expect(remedyOf(pool, 'plan-failed')).toContain('do not wipe the removed bricks');
@@ -152,10 +141,6 @@ describe('a removal', () => {
     run(pool, 2);
     finishRebalances(pool);
     pool.cluster.volumes.vol1!.bricks.push('gluster1:b1/by-hand', 'gluster2:b1/by-hand');
-    const paused = run(pool, 10);
-    expect(paused.message).toMatch(/^paused because the move cannot be verified/);
-    const plans = new Map([[paused.plan.id, { ...paused, status: 'running' as const }]]);
-    pool.memory = { ...pool.memory, plans };
     expect(run(pool, 10)).toMatchObject({
       status: 'failed',
       message: expect.stringContaining('has 6 bricks'),
@@ -163,18 +148,33 @@ describe('a removal', () => {
     expect(ordered(pool).slice(-2)).toEqual(['check-emptied', 'remove-brick-stop']);
   });
 
-  test('is left to the operator if it has lost a replica', () => {
+  test.each([
+    ['while its files move', 2, ['stop-moves']],
+    ['before its commit', 4, []],
+  ])('fails if its mark is removed %s', (_, turns, stops) => {
+    const pool = removalApproved();
+    for (let turn = 0; turn < turns; turn += 1) {
+      finishRebalances(pool);
+      run(pool, 1);
+    }
+    const before = ordered(pool).length;
+    const volume = pool.cluster.volumes.vol1!;
+    Object.assign(volume, { leaving: [], options: wide.volumes.vol1!.options });
+    expect(run(pool, 10)).toMatchObject({
+      status: 'failed',
+      message: expect.stringMatching(/^the subvolume is no longer marked as leaving vol1: [^;]+$/),
+    });
+    expect([ordered(pool).slice(before), volume.bricks.length]).toEqual([stops, 4]);
+  });
+
+  test('loses its mark at a cancellation although it has lost a replica', () => {
     const pool = removalApproved();
     run(pool, 2);
     const volume = pool.cluster.volumes.vol1!;
     const bricks = volume.bricks.filter((brick) => brick.startsWith('gluster1'));
     Object.assign(volume, { kind: 'distribute', members: 1, bricks });
     cancel(pool);
-    expect(run(pool, 5)).toMatchObject({
-      status: 'failed',
-      message: expect.stringContaining('some of its bricks'),
-    });
-    expect(remedyOf(pool, 'removal-open')).toContain('remove-brick vol1 gluster1:/bricks/b2/vol1-2 start');
+    expect([run(pool, 5).status, volume.leaving]).toEqual(['cancelled', []]);
   });
 });
 

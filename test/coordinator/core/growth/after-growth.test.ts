@@ -6,8 +6,7 @@ import { autoBalance, autoPolicy, onServer, seenValue } from '../../../support/c
 import { fillingCluster } from '../../../support/plans/plan-in-flight.ts';
 import { createPool, runToEnd } from '../../../support/plans/simulated-pool.ts';
 
-const lastChange = ({ steps }: Plan) =>
-  steps.findLast(({ kind }) => kind !== 'verify-files' && kind !== 'prove-expansion')?.kind;
+const lastChange = ({ steps }: Plan) => steps.findLast(({ kind }) => kind !== 'prove-expansion')?.kind;
 
 const onVersion = (version: string) =>
   onServer('gluster2', (sections) => ({

@@ -117,8 +117,10 @@ export const rebalances: Held = {
   'dispersed rebalance': ['rebalance'],
   'rebalance when full': ['rebalance'],
 };
-export const guardedMoves: Held = { ...rebalances, 'expansion with moves': ['rebalance'] };
-export const moves: Held = { ...removals, ...guardedMoves };
+const emptyings: Held = Object.fromEntries(
+  Object.keys(removals).map((name) => [name, ['remove-brick-start', 'rebalance']]),
+);
+export const moves: Held = { ...emptyings, ...rebalances, 'expansion with moves': ['rebalance'] };
 const wholeRebalance: StepKind[] = ['fix-layout', 'rebalance'];
 export const layouts: Held = {
   ...adds,
@@ -130,7 +132,7 @@ export const layouts: Held = {
   'rebalance when full': wholeRebalance,
   'dispersed expansion': ['add-brick', 'fix-layout'],
   layout: ['fix-layout'],
-  retirement: ['add-brick', 'fix-layout', 'remove-brick-start'],
+  retirement: ['add-brick', 'fix-layout', 'remove-brick-start', 'rebalance'],
 };
 export const wholeRemoval: StepKind[] = ['remove-brick-start', 'remove-brick-commit'];
 export const commits: Held = {

@@ -6,7 +6,6 @@ import {
   startPlan,
   whyNotStarted,
 } from '../../../../coordinator/core/decisions/approve-plan.ts';
-import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { applies } from '../../../../coordinator/core/hazards/assess.ts';
 import { hazardTable } from '../../../../coordinator/core/hazards/hazard-table.ts';
@@ -17,7 +16,6 @@ import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { StateSpec } from '../../../support/clusters/cluster-builder.ts';
 import {
   activate,
-  activateOnce,
   createPool,
   finishRebalances,
   type SimulatedPool,
@@ -55,16 +53,10 @@ function refusalOf(pool: SimulatedPool, spec: StateSpec, record: PlanRecord): st
 }
 
 /** Activates until the step at `index` is ordered. Returns whether it was. */
-function runUntil(
-  pool: SimulatedPool,
-  spec: StateSpec,
-  index: number,
-  turns: number,
-  turn = activate,
-): boolean {
+function runUntil(pool: SimulatedPool, spec: StateSpec, index: number, turns: number): boolean {
   const isOrdered = () => index < 0 || pool.orders.some(({ stepIndex }) => stepIndex === index);
   for (let count = 0; count < turns && !isOrdered(); count += 1) {
-    turn(pool, spec);
+    activate(pool, spec);
     pool.now += 1000;
     finishRebalances(pool);
   }
@@ -91,10 +83,7 @@ function expectHeld(
     const { pool, spec, record } = propose(plans[name]);
     const index = record.plan.steps.findIndex((step) => step.kind === kind);
     store(pool, startPlan(record, 'ann', pool.now));
-    expect(runUntil(pool, spec, index - 1, 90, activateOnce)).toBe(true);
-    // The hazard appears after the census, which would otherwise be the first to wait.
-    if (record.plan.steps[index - 1]?.kind === 'record-files')
-      store(pool, withStep(pool.memory.plans.get(record.plan.id)!, index - 1, { status: 'done' }));
+    expect(runUntil(pool, spec, index - 1, 90)).toBe(true);
     expect(runUntil(pool, { ...spec, ...appears }, index, 4), `${kind} is ordered`).toBe(false);
     const message = pool.memory.plans.get(record.plan.id)?.steps[index]?.message ?? '';
     expect(message).toMatch(says);

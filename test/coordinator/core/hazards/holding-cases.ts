@@ -1,7 +1,7 @@
 // The hazards that hold back plans: how each appears, and which steps must wait.
 import { onServer, seenValue } from '../../../support/clusters/cluster-builder.ts';
 import { withClients } from '../../../support/reports/pool-clients.ts';
-import { bricks, gluster, interruptedOn } from '../../../support/reports/section-changes.ts';
+import { gluster, interruptedOn } from '../../../support/reports/section-changes.ts';
 import { all } from '../health/cause-states.ts';
 import { seen } from '../health/finding-cases.ts';
 import {
@@ -10,7 +10,6 @@ import {
   declared,
   disks,
   everywhere,
-  guardedMoves,
   type HazardCase,
   type Held,
   layouts,
@@ -20,7 +19,6 @@ import {
   placements,
   plans,
   rebalances,
-  removals,
   replacements,
   runs,
   set,
@@ -37,7 +35,6 @@ const fixes: Held = {
 /** The independent check of an expansion does not know the declaration, and insists on the move until the option is set. */
 const beforeItIsSet = { replans: [], previewSays: /is declared|now says rebalance "data"/ };
 const ofMoves = { of: 'unsafe-options', holds: moves, replans };
-const linked = { passedFrom: 1, entries: 1, tampered: [], hasMore: false, hasHardLinks: true };
 const unsafeOptions: [string, string, Partial<HazardCase>][] = [
   ['storage.force-create-mode', '0644', { of: 'mode-forced', holds: layouts }],
   ['cluster.lock-migration', 'on', ofMoves],
@@ -59,7 +56,6 @@ export const holdingCases: Record<string, HazardCase> = {
     ...ofMoves,
     appears: set({ 'features.ctime': 'off' }),
     says: /features.ctime of vol1 is off/,
-    holds: guardedMoves,
   },
   shards: {
     of: 'shards-corrupted',
@@ -111,13 +107,6 @@ export const holdingCases: Record<string, HazardCase> = {
     says: /does not list all servers/,
     holds: placements,
   },
-  'an own min-free-disk': {
-    of: 'moves-limited',
-    replans: ['shrink when full'],
-    appears: set({ 'cluster.min-free-disk': '5%' }),
-    says: /would overwrite/,
-    holds: { 'shrink when full': ['set-option'] },
-  },
   'GlusterFS 11.0': {
     of: 'rebalance-deletes-files',
     replans,
@@ -132,7 +121,7 @@ export const holdingCases: Record<string, HazardCase> = {
     appears: { change: onServer('gluster2', runs('11.1')) },
     says: /both GlusterFS 10 and 11/,
     holds: {
-      'dispersed shrink': wholeRemoval,
+      'dispersed shrink': [...wholeRemoval, 'rebalance'],
       'dispersed expansion': ['add-brick', 'fix-layout'],
       'dispersed rebalance': ['fix-layout', 'rebalance'],
     },
@@ -150,12 +139,6 @@ export const holdingCases: Record<string, HazardCase> = {
     appears: { change: interruptedOn('gluster1') },
     says: /half-moved/,
     holds: moves,
-  },
-  'hard links': {
-    of: 'hard-links-lost',
-    appears: { change: all(everywhere(runs('11.1')), everywhere(bricks({ walk: linked }))) },
-    says: /has hard links/,
-    holds: removals,
   },
   'an ACL of the root on the leaving subvolume alone': {
     of: 'root-attributes-lost',
@@ -216,7 +199,7 @@ export const holdingCases: Record<string, HazardCase> = {
     },
     says: /half-added/,
     // A change of the volume is not confirmed meanwhile, so the steps after it are never reached.
-    holds: { ...layouts, ...placements, ...commits, 'shrink when full': ['set-option'] },
+    holds: { ...layouts, ...placements, ...commits },
   },
   'too few inodes on the emptier subvolume': {
     appears: {

@@ -26,20 +26,10 @@ const lockedOnLeaving = all(
 );
 
 export const passingCases: Record<string, HazardCase> = {
-  ...Object.fromEntries(
-    (['appends-repeated', 'files-lost-in-crash', 'files-duplicated-in-crash'] as const).map(
-      (of): [string, HazardCase] => [of, { of, appears: {}, warns: [of, removals] }],
-    ),
-  ),
   'writes-lost-after-chmod': {
     of: 'writes-lost-after-chmod',
     appears: {},
     warns: ['writes-lost-after-chmod', moves],
-  },
-  'an ACL of the root': {
-    of: 'acls-inherited',
-    appears: { change: everywhere(bricks({ rootAclCount: 2 })) },
-    warns: ['acls-inherited', removals],
   },
   'a volume without a thin arbiter': { of: 'thin-arbiter', appears: {} },
   'a deleted open file': {
@@ -67,11 +57,6 @@ export const passingCases: Record<string, HazardCase> = {
     appears: { change: (report) => withSnapshot.change(everywhere(runs('11.1'))(report)) },
   },
   locks: { of: 'locks-lost', appears: { change: lockedOnLeaving }, warns: ['locks-lost', replacements] },
-  'GlusterFS 11.1': {
-    of: 'hard-links-lost',
-    appears: { change: everywhere(runs('11.1')) },
-    warns: ['hard-links-lost', removals],
-  },
   'a lock that does not work': {
     of: 'directories-reset',
     appears: {

@@ -19,7 +19,6 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { activate, createPool, stateOf } from '../../../support/plans/simulated-pool.ts';
 import { emptied } from './cause-states.ts';
-import { censusCases } from './census-cases.ts';
 import { configurationCases } from './configuration-cases.ts';
 import { declaredCases } from './declared-cases.ts';
 import { diskCases } from './disk-cases.ts';
@@ -86,7 +85,6 @@ const allCases = [
   ...snapshotCases,
   ...rootCases,
   ...expansionCases,
-  ...censusCases,
   ...scrubCases,
   ...optionCases,
   ...ownCases,

@@ -112,12 +112,11 @@ describe('a plan under way', () => {
     expect(runToEnd(pool, { policies }).status).toBe('done');
   });
 
-  test('neither verifies nor commits a removal', () => {
+  test('neither searches nor commits a removal', () => {
     const pool = removalApproved();
     run(pool, 2);
-    const tasks = pool.census.tasks.length;
     passHours(pool, { ...outdated('gluster2'), policies: { vol1: { mode: 'off' } } });
-    expect([ordered(pool).at(-1), pool.census.tasks.length]).toEqual(['remove-brick-start', tasks]);
+    expect(ordered(pool).at(-1)).toBe('rebalance');
     expect(recordOf(pool).steps[2]?.message).toBe(`on hold: ${why('gluster2')}`);
     expect(run(pool, 10).status).toBe('done');
   });

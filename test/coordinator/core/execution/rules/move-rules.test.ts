@@ -162,21 +162,6 @@ test('it is not over while its server is silent', () => {
   expect([status, steps[move]?.message]).toEqual(['running', 'no recent data from gluster1']);
 });
 
-test('a stored step of 0.3.0 fails, and its task is stopped', () => {
-  const pool = moving();
-  const { plan, steps, ...rest } = recordOf(pool);
-  const { server, volume, volumeId } = plan.steps[move] as Extract<Step, { kind: 'rebalance' }>;
-  const old = { kind: 'rebalance', server, volume, volumeId, taskIdBefore: null } as Step;
-  store(pool, { ...rest, plan: { ...plan, steps: [old] }, steps: steps.slice(move) });
-  pool.cluster.moves = {};
-  pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-old', status: 'started' };
-  expect(run(pool, 10, 10_000)).toMatchObject({
-    status: 'failed',
-    message: 'an earlier version of Mortar planned this move without guards: request it again',
-  });
-  expect(ordered(pool).slice(move + 1)).toEqual(['rebalance-stop']);
-});
-
 describe('its moves are stopped', () => {
   const stop = { kind: 'stop-moves', server: 'gluster1', path: '/bricks/b1/vol1-1' };
 
