@@ -116,8 +116,7 @@ for (const distribution of triedDistributions()) {
       for (const { id } of (await mortar.get(`/v1/plans?volume=${name}`)).items) {
         const { status, steps, reasons } = await mortar.get(`/v1/plans/${id}`);
         const { step, progress } = steps.findLast(
-          ({ step: { kind } }: { step: { kind: string } }) =>
-            !['verify-files', 'prove-expansion'].includes(kind),
+          ({ step: { kind } }: { step: { kind: string } }) => kind !== 'prove-expansion',
         );
         const why = reasons.filter((reason: string) => reason.startsWith('only the layout'));
         lines.push([id, status, step.kind, progress.movedBytes, progress.message, ...why].join(' '));

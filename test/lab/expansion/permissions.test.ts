@@ -3,10 +3,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { defaultPolicy } from '../../../shared/model/policy/policy.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
-import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy } from '../machinery/operator/follow-remedy.ts';
-import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 
@@ -29,7 +27,7 @@ for (const distribution of triedDistributions()) {
     afterAll(() => mortar?.stop());
 
     async function createVolume(name: string): Promise<void> {
-      await sh(`gluster volume create ${name} gluster1:/bricks/b1/${name}-1; ${skipLinkCheck(name)}; gluster volume start ${name}
+      await sh(`gluster volume create ${name} gluster1:/bricks/b1/${name}-1; gluster volume start ${name}
         gluster volume quota ${name} enable; gluster volume quota ${name} limit-usage / 5GB
         mkdir /mnt/${name}; mount -t glusterfs -o acl localhost:/${name} /mnt/${name}; cd /mnt/${name}
         chown 12:34 .; chmod 2770 .; for kind in access default; do setfattr -n system.posix_acl_$kind -v ${acl} .; done`);
@@ -48,13 +46,8 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
       await sh('cd /mnt/films; setpriv --reuid 1000 --regid 1000 --clear-groups touch $(seq 20)');
 
-      await sh(`setfattr -x system.posix_acl_access /mnt/films/7; ${codeUnder('risks.md', 'Default ACLs')}`);
-      expect(await sh('cat ~/films.list')).toBe('/mnt/films/7\n');
-      await sh(codeUnder('repairs.md', 'Before removing a subvolume'));
-      const { risks } = await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
-      expect(JSON.stringify(risks)).toContain('on films, a moved file without an ACL gets the default ACL');
+      await carryOut(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
       await expectIntact(async () => expect(await attributesOf('/bricks/b2/films-2')).toBe(before));
-      await sh(codeUnder('repairs.md', 'After removing a subvolume'));
       await expectIntact(async () =>
         expect(await sh('getfattr --only-values -n security.NTACL /bricks/b2/films-2/d')).toBe('1'),
       );

@@ -1,19 +1,10 @@
-// An expansion of replicas without a hold can remove the setgid bit of directories, and a removal loops on sparse files whose copies have different holes.
+// An expansion of replicas without a hold can remove the setgid bit of directories, and GlusterFS cannot move all sparse files.
 
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
-import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import {
-  carryOut,
-  type MortarLab,
-  planLimitMs,
-  startMortarLab,
-  startPlan,
-  untilReported,
-} from '../mortar.ts';
+import { carryOut, type MortarLab, startMortarLab, untilReported } from '../mortar.ts';
 
 /** While the agent looks at a new mount, it is busy. */
 const mounted = (volume: string, script: string) =>
@@ -31,7 +22,7 @@ for (const distribution of triedDistributions()) {
     async function fillAndExpand(volume: string, script: string): Promise<void> {
       const bricks = mortar.lab.servers.map(({ name }) => `${name}:/bricks/b1/${volume}`).join(' ');
       await sh(`gluster volume create ${volume} replica 3 ${bricks}
-        gluster volume set ${volume} diagnostics.client-log-flush-timeout 30; ${skipLinkCheck(volume)}; gluster volume start ${volume}
+        gluster volume set ${volume} diagnostics.client-log-flush-timeout 30; gluster volume start ${volume}
         ${mounted(volume, script)}`);
       await untilReported(mortar, volume, 3);
       await carryOut(mortar, `/v1/volumes/${volume}/plans`, { goal: 'grow' });
@@ -55,28 +46,15 @@ for (const distribution of triedDistributions()) {
       await expectIntact(async () => expect(await sh(mounted(name, modes))).toBe(await sh('cat ~/modes')));
     });
 
-    test('the loop of a removal is reported, and the command in the guide ends it', async () => {
+    test('a shrink moves sparse files whose copies have different holes', async () => {
       await fillAndExpand(
         'images',
         'for i in $(seq 12); do seq $i 999 >$i; truncate -s 2M $i; done; md5sum * >~/sums',
       );
       // A heal writes blocks of 128 KiB.
       await sh('for file in /bricks/b1/images/*; do dd if=$file of=$file bs=128K count=1 conv=notrunc; done');
-      const id = await startPlan(mortar, '/v1/volumes/images/plans', { goal: 'shrink', subvolume: 0 });
-      const findings = async () => (await mortar.get('/v1/findings?code=rebalance-looping')).items;
-      await mortar.until('the finding', async () => (await findings()).length > 0, planLimitMs);
-
-      for (const server of mortar.lab.servers)
-        await server.sh(
-          `cat >~/repair <<'END'\n${codeUnder('recovery.md', 'A rebalance that loops')}\nEND\nsystemd-run sh ~/repair`,
-        );
-      await mortar.until(
-        'the removal',
-        async () => (await mortar.get(`/v1/plans/${id}`)).status === 'done',
-        planLimitMs,
-      );
+      await carryOut(mortar, '/v1/volumes/images/plans', { goal: 'shrink', subvolume: 0 });
       await expectIntact(() => sh(mounted('images', 'md5sum -c ~/sums')));
-      expect(await findings()).toEqual([]);
     });
   });
 }

@@ -1,14 +1,13 @@
-// A frozen filesystem stops clients and a removal, while GlusterFS shows its brick as online. Mortar must name the disk as the cause.
+// A frozen filesystem stops clients and a rebalance of GlusterFS, while GlusterFS shows its brick as online. Mortar must name the disk as the cause.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
-import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { whileFrozen } from '../machinery/faults/freeze-filesystem.ts';
 import { slowMoves } from '../machinery/faults/kill-move.ts';
 import { followRemedy, readHealth } from '../machinery/operator/follow-remedy.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { type MortarLab, planLimitMs, startMortarLab, startPlan, untilReported } from '../mortar.ts';
+import { type MortarLab, planLimitMs, startMortarLab, untilReported } from '../mortar.ts';
 
 const disk = 'gluster1:/bricks/b2';
 const findingLimitMs = 300_000;
@@ -22,15 +21,17 @@ for (const distribution of triedDistributions()) {
     });
     afterAll(() => mortar?.stop());
 
-    test('a removal waits for a frozen disk, and ends after the remedy', async () => {
+    test('a rebalance waits for a frozen disk, and ends after the remedy', async () => {
       const server = mortar.lab.server(1);
       await server.sh(`gluster volume create films gluster1:/bricks/b1/films
-        gluster volume set films ${slowMoves} storage.health-check-interval 2; ${skipLinkCheck('films')}; gluster volume start films
+        gluster volume set films ${slowMoves} storage.health-check-interval 2; gluster volume start films
         mkdir /mnt/films /run/films; mount -t glusterfs localhost:/films /mnt/films
         head -c 60M /dev/urandom | split -b 1M - /run/films/; cp -r /run/films /mnt/films/d
         gluster volume add-brick films ${disk}/films`);
       await untilReported(mortar, 'films', 2);
-      const id = await startPlan(mortar, '/v1/volumes/films/plans', { goal: 'shrink', subvolume: 0 });
+      await server.sh(
+        'gluster volume set films cluster.lookup-optimize off; gluster volume rebalance films start force',
+      );
       await server.sh('until find /bricks/b2/films/d -type f 2>&1 | grep -q ^/; do sleep 0.05; done');
 
       await whileFrozen(server, '/bricks/b2', async () => {
@@ -49,8 +50,9 @@ for (const distribution of triedDistributions()) {
         const pid = await server.sh('cat /run/gluster/vols/films/*b2*.pid');
         expect(lines.join(' ')).toContain(`(PID ${pid.trim()})`);
         await followRemedy(mortar, disk, lines);
-        const isDone = async () => (await mortar.get(`/v1/plans/${id}`)).status === 'done';
-        await mortar.until('the plan to be done', isDone, planLimitMs);
+        const isDone = async () =>
+          (await server.sh('gluster volume rebalance films status')).includes('completed');
+        await mortar.until('the rebalance to end', isDone, planLimitMs);
       });
 
       await mortar.until('all to be well', async () =>

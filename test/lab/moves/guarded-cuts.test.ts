@@ -41,6 +41,8 @@ interface Round {
   readonly cut: readonly number[];
   /** The side whose disks the kernel happens to write just before. */
   readonly synced?: 'from' | 'to';
+  /** The file has three names, and its subvolume leaves. */
+  readonly isLinked?: true;
   /** What a client does with `$file` before the move is settled. */
   readonly client?: 'reads' | 'replaces' | 'changes both';
 }
@@ -48,13 +50,16 @@ interface Round {
 const all = [1, 2, 3];
 const usualRounds: readonly Round[] = [
   { phase: 'during', cut: [] },
-  { phase: 'during', cut: [2] },
-  { phase: 'after', cut: all, synced: 'from', client: 'reads' },
+  { phase: 'during', cut: [2], isLinked: true },
+  { phase: 'after', cut: all, synced: 'from', client: 'reads', isLinked: true },
   { phase: 'after', cut: all, synced: 'to' },
   { phase: 'after', cut: [2], synced: 'from' },
   { phase: 'after', cut: all, synced: 'to', client: 'changes both' },
 ];
 const furtherRounds: readonly Round[] = [
+  { phase: 'during', cut: [2] },
+  { phase: 'after', cut: all, synced: 'from', client: 'reads' },
+  { phase: 'after', cut: all, synced: 'to', isLinked: true },
   { phase: 'after', cut: [] },
   { phase: 'before', cut: all },
   { phase: 'during', cut: all, synced: 'from' },
@@ -66,7 +71,7 @@ const furtherRounds: readonly Round[] = [
 const rounds = [...usualRounds, ...(wantsAllCases() ? furtherRounds : [])];
 
 const actions = {
-  reads: 'ls -l $file || true',
+  reads: 'ls -l $file $file.a $file.b || true',
   replaces: 'ls $file || true; echo new >$file.new; mv $file.new $file; sync $file',
   'changes both': 'echo more >>$file; sync $file',
 };
@@ -105,6 +110,24 @@ for (const distribution of triedDistributions())
       await mortar.until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000);
     }
 
+    /** On two servers. Each ends with its server, at its first error or at a sign, and returns the lines that were confirmed. */
+    function startAppenders(directory: string) {
+      const start = async (volume: GuardedVolume, n: number) => {
+        const [log, at] = [`${directory}-log${n}`, `/mnt/${volume.name}-${directory}`];
+        const script = `mkdir ${at}; glusterfs -s localhost --volfile-id=${volume.name} ${at}; trap 'umount -l ${at}' EXIT
+          for n in $(seq 999); do
+            [ ! -e /var/tmp/quiet-${directory} ] && echo $n | dd of=${at}/${log} oflag=append conv=notrunc,fsync status=none || exit
+            echo $n; sleep 0.5
+          done`;
+        const { stdout } = await mortar.lab.server(n).run(['sh', '-c', script], { timeoutMs: 900_000 });
+        return { volume, log, lines: stdout };
+      };
+      const appenders = wantsAllCases()
+        ? volumes.flatMap((volume) => [1, 2].map((n) => start(volume, n)))
+        : [];
+      return Promise.all(appenders).then((all) => all.filter(({ lines }) => lines !== ''));
+    }
+
     async function interrupt({ cut, synced, client }: Round): Promise<void> {
       const { lab } = mortar;
       if (synced !== undefined) {
@@ -131,7 +154,7 @@ for (const distribution of triedDistributions())
     }
 
     test.for(rounds)(
-      '$phase, cut of $cut, $synced synced, client $client',
+      '$phase, cut of $cut, $synced synced, client $client, linked $isLinked',
       { timeout: 900_000 },
       async (round) => {
         const directory = `round${rounds.indexOf(round)}`;
@@ -141,10 +164,13 @@ for (const distribution of triedDistributions())
               name,
             }) => `remount; mkdir ${directory}; file=$(named ${directory} ${name}_ 0); head -c 12M /dev/urandom >$file
           chown 7:8 $file; chmod 750 $file; setfattr -n user.colour -v red $file; sync $file
-          setfattr -n security.capability -v 0x0100000200200000000000000000000000000000 $file; misplace $file`,
+          setfattr -n security.capability -v 0x0100000200200000000000000000000000000000 $file; file=$(misplace $file); echo $file
+          ${round.isLinked ? 'ln $file $file.a; ln $file $file.b' : ''}`,
           )
         ).map((path) => path.trim());
         const pathOf = (volume: GuardedVolume): string => paths[volumes.indexOf(volume)] ?? '';
+        const namesOf = (volume: GuardedVolume): string[] =>
+          ['', ...(round.isLinked ? ['.a', '.b'] : [])].map((ending) => pathOf(volume) + ending);
         const before = await inAll(
           (volume) =>
             `sleep 3; remount; ${describeFile(pathOf(volume))}; cd /; umount -l /mnt/${volume.name}`,
@@ -153,8 +179,11 @@ for (const distribution of triedDistributions())
           all,
           `${syncDisks}; ! mountpoint -q /bricks/ext4 || sync -f /bricks/ext4; rm -f /run/halted-*; echo ${round.phase} >/run/phase`,
         );
+        const appended = startAppenders(directory);
         await inAll(
-          (volume) => `request ${pathOf(volume)} >/run/request-${volume.name}
+          (
+            volume,
+          ) => `need=${round.isLinked ? 'all' : 'space'} request ${namesOf(volume).join(' ')} >/run/request-${volume.name}
         systemd-run --quiet --collect --unit mover-${volume.name} -p StandardInput=file:/run/request-${volume.name} /usr/lib/mortar/bin/node /usr/lib/mortar/reader.mjs
         for n in $(seq 1200); do [ -e /run/halted-${volume.name} ] && exit; sleep 0.05; done; journalctl -u mover-${volume.name} >&2; false`,
         );
@@ -181,6 +210,15 @@ for (const distribution of triedDistributions())
           async () => expect(await on(all, listOpenMoves)).toBe('') ?? true,
           240_000,
         );
+
+        await on([1, 2], `touch /var/tmp/quiet-${directory}`);
+        for (const { volume, log, lines } of await appended)
+          await expectIntact(async () =>
+            expect(
+              await sh(volume, `remount; head -n ${lines.split('\n').length - 1} ${log}`),
+              volume.name,
+            ).toBe(lines),
+          );
 
         let keptCopies = 0;
         for (const [at, volume] of volumes.entries()) {
@@ -211,11 +249,14 @@ for (const distribution of triedDistributions())
                 expect(await sh(volume, describeFile(`/mnt/${volume.name}/${kept}`))).toBe(before[at]);
               return;
             }
-            expect(names, volume.name).toEqual([path]);
+            expect(names.toSorted(), volume.name).toEqual(namesOf(volume));
             expect(await sh(volume, describeFile(`/mnt/${volume.name}/${path}`)), volume.name).toBe(
               before[at],
             );
-            expect(copies.toSorted(), volume.name).toEqual(['', '750 '.repeat(volume.to.length)]);
+            expect(copies.toSorted(), volume.name).toEqual([
+              '',
+              '750 '.repeat(volume.to.length * names.length),
+            ]);
           });
           if (kept !== undefined)
             await expect.poll(() => doubtfulIn(mortar, volume), { timeout: 90_000 }).toContain(path);

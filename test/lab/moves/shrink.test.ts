@@ -1,12 +1,19 @@
 // Shrinks volumes on real servers while a client keeps writing, and cancels a running removal. All written data must be there at the end.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
-import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { distributions } from '../machinery/host/lab-record.ts';
 import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
+import {
+  carryOut,
+  type MortarLab,
+  planLimitMs,
+  startMortarLab,
+  untilReported,
+  writerProgram,
+} from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -26,7 +33,7 @@ const writeBeforeCommit = (name: string) => `
   ls /mnt/stale-${name}
   hook=/var/lib/glusterd/hooks/1/remove-brick/pre/S10late.sh
   echo '#!/bin/sh
-    pgrep -f "remove-brick ${name} .* commit" || exit 0
+    pgrep -f "remove-brick ${name} .* force" || exit 0
     cp -r /root/${name} /mnt/stale-${name}/late
     for at in /root/${name} /mnt/stale-${name}/late; do
       for n in $(seq 12); do mv "$at/file $n" "$at/file renamed $n"; done
@@ -54,7 +61,7 @@ for (const distribution of distributions) {
       const first = mortar.lab.server(1);
       const mountPoint = `/mnt/${name}`;
       await first.sh(`gluster --mode=script volume create ${name} ${words} ${specs.join(' ')}`);
-      await first.sh(`${skipLinkCheck(name)}; gluster --mode=script volume start ${name}`);
+      await first.sh(`gluster --mode=script volume start ${name}`);
       await first.sh(`mkdir -p ${mountPoint}; mount -t glusterfs ${first.name}:/${name} ${mountPoint}`);
       await untilReported(mortar, name, specs.length);
       const list = `/root/${name}.jsonl`;
@@ -117,6 +124,12 @@ for (const distribution of distributions) {
       test('is left as it was when the removal is cancelled', async () => {
         const volume = await makeWide('back', '', bricksOn('/bricks/b2', 'back'));
         await volume.write(160 * mebibyte, 1e9);
+        // An open file keeps the plan from ending.
+        await mortar.lab
+          .server(1)
+          .sh(
+            `cd /mnt/back; for n in $(seq 20); do systemd-run --quiet --same-dir sh -c "exec >open$n; echo text; sync open$n; sleep 600"; done`,
+          );
         const { body } = await mortar.send('POST', '/v1/volumes/back/plans', {
           goal: 'shrink',
           propose: true,
@@ -125,10 +138,9 @@ for (const distribution of distributions) {
         expect(await mortar.send('POST', `${path}/approve`, { hash: body.proposed.hash })).toMatchObject({
           status: 200,
         });
-        await mortar.until(
-          'files to move',
-          async () => (await mortar.get(path)).job?.kind === 'remove-brick-start',
-        );
+        const hasMoved = async () =>
+          (await mortar.get(path)).steps.some(({ progress }: Answer) => /moved [1-9]/.test(progress.message));
+        await mortar.until('files to move', hasMoved, planLimitMs);
         expect(await mortar.send('POST', `${path}/cancel`, {})).toMatchObject({ status: 200 });
         const ended = await mortar.until('the plan to end', async () => {
           const plan = await mortar.get(path);
@@ -136,15 +148,9 @@ for (const distribution of distributions) {
         });
         expect(ended).toMatchObject({ status: 'cancelled' });
         expect((await mortar.get('/v1/volumes/back')).shape.bricks).toBe(3);
-        const status = await mortar.lab
-          .server(1)
-          .sh(
-            `gluster --mode=script volume remove-brick back ${bricksOn('/bricks/b2', 'back')[2]} status 2>&1 || true`,
-          );
-        expect(status).toMatch(/not started/);
-        expect(await mortar.lab.server(1).sh('gluster volume info back')).toContain(
-          'changelog.changelog: off',
-        );
+        const marks =
+          'grep -rl -e decommissioned-bricks -e mortar-leaving /var/lib/glusterd/vols/back || true';
+        for (const server of mortar.lab.servers) expect(await server.sh(marks)).toBe('');
         await volume.verify();
       });
   });

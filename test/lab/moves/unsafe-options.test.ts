@@ -2,7 +2,6 @@
 // have findings.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
-import { skipLinkCheck } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { followRemedy, readHealth } from '../machinery/operator/follow-remedy.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
@@ -33,7 +32,7 @@ for (const distribution of triedDistributions()) {
 
     test('all files survive an expansion and a removal', async () => {
       const server = mortar.lab.server(1);
-      await server.sh(`gluster volume create films gluster1:/bricks/b1/films; ${skipLinkCheck('films')}; gluster volume start films
+      await server.sh(`gluster volume create films gluster1:/bricks/b1/films; gluster volume start films
         ${mounted('for i in $(seq 20); do seq $i 3000 >file-$i; done; md5sum file-* >~/sums')}`);
       await untilReported(mortar, 'films', 1);
 

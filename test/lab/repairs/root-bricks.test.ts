@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
-import { makeVolume, type Shape, skipLinkCheck, spaceOf } from '../machinery/cluster/volume.ts';
+import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { carryOut, type MortarLab, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
@@ -28,9 +28,7 @@ describeLab('bricks on root filesystems', () => {
 
   async function create(name: string, shape: Shape, bricks: number): Promise<void> {
     await makeVolume(mortar.lab.servers, { name, shape, slot: '/srv' });
-    await first.sh(
-      `${skipLinkCheck(name)}; ${writerProgram} write /mnt/${name} /opt/${name}.jsonl ${8 * mebibyte} 1000000000`,
-    );
+    await first.sh(`${writerProgram} write /mnt/${name} /opt/${name}.jsonl ${8 * mebibyte} 1000000000`);
     await untilReported(mortar, name, bricks);
   }
 

@@ -57,8 +57,3 @@ export async function spaceOf(
   const [block = 0, total = 0, free = 0, unused = 0] = text.trim().split(' ').map(Number);
   return { sizeBytes: block * total, freeBytes: block * free, usedBytes: block * (total - unused) };
 }
-
-/** Returns the command with which a removal on GlusterFS 11 does not wait for the first scan for hard links. */
-export function skipLinkCheck(volume: string): string {
-  return `gluster volume set ${volume} user.mortar-check-links off`;
-}

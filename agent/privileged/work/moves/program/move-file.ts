@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { chmod, chown, open } from 'node:fs/promises';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
+import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { mostShownPathChars } from '../../../../../shared/model/report/moves.ts';
 import { attribute, gfidIn, isLinkFile } from '../../../brick/attributes.ts';
 import { withEntry } from '../../../brick/entries/open-entry.ts';
@@ -15,7 +16,7 @@ import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
 import { type MoveRecord, type Name, placeIn, writeRecord } from './move-record.ts';
 import { moveSpecial } from './move-special.ts';
 import { noteMove, settleMove } from './settle-move.ts';
-import { type Migration, takeSample, watchMove, withOneMoreLink } from './watch-move.ts';
+import { type Migration, takeSample, watchMove } from './watch-move.ts';
 
 export interface FileMove {
   readonly id: string;
@@ -56,8 +57,13 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
     if (!(await writeRecord(record, work))) return 'crowded';
     await using held = new AsyncDisposableStack();
     if (!(await addPin(record, held, work))) return settleMove(record, work).then(() => 'failed' as const);
-    const watched = { source, mounted, part, first: others.length > 0 ? withOneMoreLink(first) : first };
-    const migration = await watchMove(watched, isStopped, work);
+    const isPrepared = (await levelHoles(record, source, work)) || others.length > 0;
+    const { onDisk } = isPrepared ? takeSample(source.descriptor) : first;
+    const migration = await watchMove(
+      { source, mounted, part, first: { ...first, onDisk } },
+      isStopped,
+      work,
+    );
     await held.disposeAsync();
     if (migration.isDoubtful && !migration.isDeleted) await noteMove(record, 'touched', work);
     const witness = { ...migration, mend: (home: string) => mend(record, migration, home, work) };
@@ -96,6 +102,30 @@ async function addPin(record: MoveRecord, held: AsyncDisposableStack, work: Move
   if (!(await addOtherNames(record, work))) return false;
   await syncBricks(work.bricksOf(destination), work);
   if (others.length > 0) await prepareSource(record, work);
+  return true;
+}
+
+/**
+ * GlusterFS loops for ever if a replica has data behind the last data of another, as it has after a heal. So each gets its last block.
+ * Such a block counts as data while it is cached. Returns whether that was needed.
+ */
+async function levelHoles(record: MoveRecord, { stats, attributes }: Copy, work: MoveWork): Promise<boolean> {
+  const { source, gfid } = record;
+  const replicas = work.bricksOf(source).filter(({ isArbiter }) => !isArbiter);
+  if (stats.size === 0n || replicas.length < 2 || attribute.fragmentSize in attributes) return false;
+  const onAll = <T>(use: (copy: Copy) => T | Promise<T>) =>
+    Promise.all(replicas.map(({ client }) => withMounted(client, { gfid }, work, use)));
+  const sizes = await onAll((copy) => (copy.stats.blocks * 512n < stats.size ? copy.stats.blocks : null));
+  if (new Set(sizes).size === 1) return false;
+  const script = 'fallocate --keep-size --offset "$2" --length 1 "$1" && tail -c 1 "$1" >/dev/null';
+  await onAll(({ pinned }) =>
+    work.runCommand({
+      file: 'sh',
+      args: ['-c', script, 'sh', pinned, `${stats.size - 1n}`],
+      timeoutMs: minuteMs,
+      maxOutputBytes: 4_096,
+    }),
+  );
   return true;
 }
 

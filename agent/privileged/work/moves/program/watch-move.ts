@@ -27,7 +27,7 @@ const vetoByte = 2n ** 62n;
 const vetoedMs = 2_000;
 /** A brick notes the time of a call after it has made it. */
 const stampMs = 20;
-/** GlusterFS loops for ever on some sparse files. */
+/** Ends a call of GlusterFS that loops. */
 const slowestBytesPerMs = 2_000;
 /** For the calls that a brick has accepted from a mount that was killed. The sync that follows queues behind them. */
 const drainMs = 1_000;
@@ -37,10 +37,6 @@ export function takeSample(descriptor: number): Sample {
   // The mode is read last, so that no sample has the old mode with what follows the switch.
   const state = readState(descriptor);
   return { ...state, onDisk: `${size} ${mtimeNs} ${nlink}` };
-}
-
-export function withOneMoreLink(sample: Sample): Sample {
-  return { ...sample, onDisk: sample.onDisk.replace(/\d+$/, (links) => `${Number(links) + 1}`) };
 }
 
 /** `first` is the sample of `source`, which is on the local brick, from before the record. `mounted` is the same file in `part`. */
