@@ -52,7 +52,7 @@ export const keptSuffix = '.mortar-kept-';
 const doubts: { readonly [D in DoubtfulFile['doubt']]: string } = {
   touched: 'a client changed it in the last moment of its move',
   differs: 'it differs after its move',
-  doubled: `a client changed it after its move was interrupted, so its other copy is beside it, with "${keptSuffix}" in its name`,
+  doubled: `its copies differed after its move was interrupted, so the other one is beside it, with "${keptSuffix}" in its name`,
   restored:
     'it was missing after its move was interrupted and is intact again, even if a client had deleted it',
 };

@@ -5,7 +5,6 @@ import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { eagerPolicy } from '../machinery/cluster/eager-policy.ts';
 import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
-import { codeUnder } from '../machinery/operator/read-guide.ts';
 import { type MortarLab, startMortarLab, writerProgram } from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
@@ -43,8 +42,8 @@ describeLab('growth onto blank disks', () => {
 
   test('the volume grows onto the disks while it is written to, and nothing is lost', async () => {
     const writer = mortar.lab.server(1);
-    await writer.sh(codeUnder('risks.md', 'Protect moves against power failures'));
-    await mortar.lab.server(2).sh(`sed -i 's/^disk = {/& wsync = true,/' /etc/mortar/agent.toml
+    for (const server of mortar.lab.servers)
+      await server.sh(`sed -i 's/^disk = {/& wsync = true,/' /etc/mortar/agent.toml
       systemctl restart mortar-privileged`);
     const { mountPoint } = await makeVolume(mortar.lab.servers, {
       name: 'vol1',
