@@ -4,8 +4,15 @@ import { leavingOption, subvolumeSize, type Volume } from './volume.ts';
 type Options = Pick<Volume, 'options'>;
 type Brick = { readonly host: string; readonly path: string };
 
-/** glusterd writes the volfiles before it stores an option, so the mark has this value before it is reset. */
+/** GlusterFS cannot reset the options of users. */
 export const noMark = 'none';
+/** glusterd writes the volfiles before it stores an option, so a stop sets this value first. */
+export const endingMark = 'ending';
+
+/** Whether some volfile may have or need the mark. */
+export function hasAnyMark({ options }: Options): boolean {
+  return (options[leavingOption] ?? noMark) !== noMark;
+}
 
 /** Whether the mark names one of `bricks`, which may have left the volume. */
 export function marksOneOf({ options }: Options, bricks: readonly Brick[]): boolean {
@@ -17,9 +24,9 @@ export function marksOneOf({ options }: Options, bricks: readonly Brick[]): bool
   );
 }
 
-/** Whether the option must be reset to end the removal of `bricks`. */
+/** Whether the option must be changed to end the removal of `bricks`. */
 export function hasMarkLeft(volume: Options, bricks: readonly Brick[]): boolean {
-  return volume.options[leavingOption] === noMark || marksOneOf(volume, bricks);
+  return volume.options[leavingOption] === endingMark || marksOneOf(volume, bricks);
 }
 
 /** The bricks of the subvolume whose first brick the mark names; empty if there is none. */

@@ -14,6 +14,7 @@ import {
   mostMoveMessageChars,
   type UnsettledMove,
 } from '../../../../shared/model/report/moves.ts';
+import { hasAnyMark, markedBricks } from '../../../../shared/model/volume/leaving-mark.ts';
 import { isOptionOn, leavingOption } from '../../../../shared/model/volume/volume.ts';
 import { warnOfFailure } from '../../../../shared/runtime/failures.ts';
 import { unlessMissing, writeFileDurably } from '../../../../shared/runtime/files.ts';
@@ -171,7 +172,7 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
     stop: jobs.stop,
 
     async withMoves(gluster) {
-      const isAnyLeaving = gluster.volumes.some(({ options }) => leavingOption in options);
+      const isAnyLeaving = gluster.volumes.some(hasAnyMark);
       await keepFilter(gluster.version, isAnyLeaving).catch(warnOfFailure(log, 'cannot mark leaving bricks'));
       const exists = ({ volumeId }: Pick<Move, 'volumeId'>) =>
         gluster.volumes.some(({ id }) => id === volumeId);
@@ -221,7 +222,8 @@ export const rebalance: Verb<'rebalance', { moves: Moves }> = {
     const { isEmptying, takesBusy } = step;
     if (isEmptying) {
       const leaving = found.volume.options[leavingOption];
-      if (leaving === undefined) return refused(`no subvolume of ${volume} is leaving`);
+      if (leaving === undefined || markedBricks(found.volume).length === 0)
+        return refused(`no subvolume of ${volume} is leaving`);
       // By now all servers have the filter, so this gives clients the mark.
       const marked = await applyChange(['volume', 'set', volume, leavingOption, leaving], '', edges);
       if (marked.kind !== 'applied') return marked;

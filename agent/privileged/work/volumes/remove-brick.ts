@@ -5,6 +5,7 @@ import { present } from '../../../../shared/lib/assert.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import {
+  endingMark,
   hasMarkLeft,
   markedBricks,
   marksOneOf,
@@ -47,7 +48,7 @@ export const removeBrickCommit: Verb<'remove-brick-commit'> = {
     const problem = found.ok && isGone(step, found.volume) ? null : await removeMarked(step, edges);
     if (problem !== null) return problem;
     const removed = `removed ${specsOf(step).join(', ')} from ${step.volume}`;
-    const left = await problemOfChange(resetOf(step), edges);
+    const left = await problemOfChange(unmarkOf(step), edges);
     // Any other result would say that the bricks are still there.
     return left === null
       ? { kind: 'applied', message: removed }
@@ -81,8 +82,8 @@ async function commandsToStop(step: Removal, volume: VolumeInfo, edges: StepEdge
     !isGone(step, volume) && (await edges.gluster.readTask(step.volume, specsOf(step))).kind === 'task';
   return [
     ...(hasTask ? [commandOf(step, 'stop')] : []),
-    ...(marksOneOf(volume, step.bricks) ? [['volume', 'set', step.volume, leavingOption, noMark]] : []),
-    ...(hasMarkLeft(volume, step.bricks) ? [resetOf(step)] : []),
+    ...(marksOneOf(volume, step.bricks) ? [['volume', 'set', step.volume, leavingOption, endingMark]] : []),
+    ...(hasMarkLeft(volume, step.bricks) ? [unmarkOf(step)] : []),
   ];
 }
 
@@ -134,8 +135,8 @@ function commandOf(step: Removal, word: 'force' | 'stop'): string[] {
   return ['volume', 'remove-brick', step.volume, ...specsOf(step), word];
 }
 
-function resetOf({ volume }: Removal): string[] {
-  return ['volume', 'reset', volume, leavingOption];
+function unmarkOf({ volume }: Removal): string[] {
+  return ['volume', 'set', volume, leavingOption, noMark];
 }
 
 function specsOf({ bricks }: Removal): string[] {

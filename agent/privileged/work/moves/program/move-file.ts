@@ -4,13 +4,15 @@ import { chmod, chown, open } from 'node:fs/promises';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { mostShownPathChars } from '../../../../../shared/model/report/moves.ts';
-import { attribute, gfidIn, isLinkFile } from '../../../brick/attributes.ts';
+import { attribute, gfidIn, isLinkFile, placeAttributes, placesIn } from '../../../brick/attributes.ts';
 import { withEntry } from '../../../brick/entries/open-entry.ts';
+import { textOf } from '../../../brick/entry.ts';
+import { readAttributes } from '../../../brick/read-entry.ts';
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import type { Stay } from '../stays.ts';
 import { closedAcl, readContent } from './file-state.ts';
-import { addName, addOtherNames, pinOf, prepareSource } from './hard-links.ts';
+import { addName, addOtherNames, pinOf, prepareSource, removeNames } from './hard-links.ts';
 import { judgeWatch } from './judge-watch.ts';
 import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
 import { type MoveRecord, type Name, placeIn, writeRecord } from './move-record.ts';
@@ -66,7 +68,10 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
     );
     await held.disposeAsync();
     if (migration.isDoubtful && !migration.isDeleted) await noteMove(record, 'touched', work);
-    const witness = { ...migration, mend: (home: string) => mend(record, migration, home, work) };
+    const witness = {
+      ...migration,
+      mend: (home: string) => mend(record, { ...migration, source }, home, work),
+    };
     if (await settleMove(record, work, witness)) return 'moved';
     return migration.isTouched ? 'touched' : migration.isRefused ? 'open' : 'failed';
   });
@@ -129,15 +134,24 @@ async function levelHoles(record: MoveRecord, { stats, attributes }: Copy, work:
   return true;
 }
 
-/** Repeats a chown or chmod that has reached the old copy, and that GlusterFS has then dropped. */
+/**
+ * Repeats a chown or chmod that has reached the old copy, and that GlusterFS has then dropped. If the file stays, a hard link that was made
+ * meanwhile also leaves its link file.
+ */
 async function mend(
-  { gfid, state }: MoveRecord,
-  migration: Migration,
+  record: MoveRecord,
+  { isTouched, chosenMode, last, source }: Migration & { readonly source: Copy },
   home: string,
   work: MoveWork,
 ): Promise<void> {
-  const { isTouched, chosenMode, last } = migration;
+  const { gfid, state } = record;
   if (!isTouched) return;
+  if (home === record.source) {
+    const names = placesIn(readAttributes(source.descriptor, { attributes: placeAttributes }))
+      .map(({ parent, name }) => ({ parent, name: textOf(name) }))
+      .filter((name) => placeIn(name) !== placeIn(record));
+    await removeNames(record.destination, names, record, work);
+  }
   await withMounted(home, { gfid }, work, async ({ stats, pinned }) => {
     const hasOldOwner = (uid: number, gid: number): boolean => uid === state.uid && gid === state.gid;
     if (hasOldOwner(Number(stats.uid), Number(stats.gid)) && !hasOldOwner(last.uid, last.gid))

@@ -19,7 +19,7 @@ import {
   withDestination,
   withMoveWork,
 } from './move-mounts.ts';
-import { dropRecord, type MoveRecord, namesIn, readRecord } from './move-record.ts';
+import { dropRecord, type MoveRecord, namesIn, placeIn, readRecord } from './move-record.ts';
 import { settleSpecial } from './move-special.ts';
 
 /** What the watcher of the move knows. */
@@ -106,6 +106,8 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
   await syncBricks([source, destination].flatMap(work.bricksOf), work);
   // Clients can see the pin now, so it does not wait for the comparison.
   await removeNames(destination, [pinOf(record)], record, work);
+  // This lookup deletes a link file that a client has made for it. With one, GlusterFS 11 cannot remove the directory.
+  await withMounted(work.graph.distribute, { path: placeIn(pinOf(record)) }, work, () => null);
   if (ending === 'finish' && !isLate && (await differs(record, work)))
     await noteMove(record, 'differs', work);
   await dropRecord(record, work);
