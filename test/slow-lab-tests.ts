@@ -36,7 +36,7 @@ export const slowLabTests = {
     ['lab/expansion/held-clients', 500, 'turn', 'work/hold/ volumes/add-brick protect-clients early-layout'],
     ['lab/expansion/hidden-space', 70, 'turn', 'reclaim-space deleted-files count-held'],
     ['lab/expansion/many-directories', 200, 'turn', 'work/hold/ directory-jobs parallel-directories'],
-    ['lab/expansion/permissions', 126, 'turn', 'hold/program/directory acls-inherited mode-forced'],
+    ['lab/expansion/permissions', 126, 'turn', 'hold/program/directory mode-forced'],
     ['lab/expansion/proof-under-renames', 70, 'turn', 'work/proof/'],
     ['lab/expansion/slot-io', 70, 'turn', 'io-limits starting-pool'],
     ['lab/expansion/small-arbiter', 120, 'turn', 'shared-disks arbiter-slots used-inodes'],

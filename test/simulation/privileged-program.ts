@@ -97,7 +97,7 @@ export function runPrivileged(process: SimulatedProcess, edges: PrivilegedEdges)
 
 /** Commands that only read are not actions: they are frequent, and a kill during one is equivalent to a kill at the next action. */
 const changing =
-  /volume (add-brick|remove-brick|replace-brick|rebalance|start|stop|create|set|reset|heal)|peer |growfs|resize2fs|mkfs|lv(create|extend|remove)|systemctl (enable|start)/;
+  /volume (add-brick|remove-brick|replace-brick|rebalance|start|stop|create|set|heal)|peer |growfs|resize2fs|mkfs|lv(create|extend|remove)|systemctl (enable|start)/;
 
 function gateCommands(
   runCommand: RunCommand,

@@ -29,10 +29,10 @@ const scenario: Scenario = {
 };
 
 test('a shrink whose mark an operator removes ends, and keeps the bricks', async () => {
-  const started: string[] = [];
+  const removed: string[] = [];
   const { world, cluster, pass, until } = createScriptedWorld(scenario, 'stopped by hand', (happening) => {
     if (happening.kind !== 'command-ended' || happening.answer !== 'success') return;
-    if (/remove-brick .* force$|set .*mortar-leaving g/.test(happening.args)) started.push(happening.args);
+    if (/remove-brick .* force$/.test(happening.args)) removed.push(happening.args);
   });
   const planIn = (to: Coordination) => [...to.current().state.plans.values()][0];
 
@@ -51,7 +51,7 @@ test('a shrink whose mark an operator removes ends, and keeps the bricks', async
     'move of files',
     (to) => planIn(to)?.steps.some(({ message }) => /so far/.test(message ?? '')) === true,
   );
-  const words = ['volume', 'reset', volume, leavingOption];
+  const words = ['volume', 'set', volume, leavingOption, 'none'];
   void world.server('g1').runCommand({
     ...{ file: 'gluster', args: ['--mode=script', ...words], timeoutMs: 120_000, maxOutputBytes: 1_000_000 },
   });
@@ -62,5 +62,5 @@ test('a shrink whose mark an operator removes ends, and keeps the bricks', async
     status: 'failed',
     message: expect.stringMatching(/^the subvolume is no longer marked as leaving vol1: [^;]+$/),
   });
-  expect(started).toEqual([expect.stringContaining(leavingOption)]);
+  expect(removed).toEqual([]);
 });

@@ -50,7 +50,7 @@ export const spaceGoals = [
     prefix: 'replace',
     steps: replacing,
   }),
-  /** Removes whole subvolumes after their files have moved. `subvolume` counts from 0; null selects the one with the least data to move. */
+  /** Removes a whole subvolume after its files have moved. `subvolume` counts from 0; null selects the one with the least data to move. */
   defineGoal('shrink', {
     request: { ...byName, subvolume: Nullable(Type.Integer()), takesBusy },
     fields: { ...ofVolume, bricks: Type.Array(BrickName, { minItems: 1, maxItems: 1000 }), takesBusy },

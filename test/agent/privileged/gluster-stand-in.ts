@@ -11,6 +11,7 @@ echo "$*" >>"$dir/calls"
 change() {
   [ -e "$dir/kill-before" ] && rm "$dir/kill-before" && kill -9 $PPID && exit
   [ -e "$dir/after" ] && mv "$dir/after" "$dir/$2"
+  [ -e "$dir/after-next" ] && mv "$dir/after-next" "$dir/after"
   [ -e "$dir/task-after" ] && mv "$dir/task-after" "$dir/task"
   [ -e "$dir/kill-after" ] && rm "$dir/kill-after" && kill -9 $PPID
   [ -e "$dir/hang" ] && exec sleep 1000
@@ -23,7 +24,7 @@ case "$*" in
   *"peer status"*) cat "$dir/peers" ;;
   *"volume info"*) cat "$dir/info" ;;
   *" status") cat "$dir/task" ;;
-  *"volume remove-brick"*" commit") change answer info ;;
+  *"volume remove-brick"*" force") change answer info ;;
   *"volume remove-brick"* | *"volume rebalance"*" stop") change answer task ;;
   *"peer detach"* | *"peer probe"*) change answer state ;;
   *"volume create"* | *"volume start"* | *"volume set"* | *"volume add-brick"* | *"volume replace-brick"*) change answer info ;;
@@ -46,6 +47,7 @@ export type StandInFile =
   /** What a change answers, and what takes the place of info or state when it is made. */
   | 'answer'
   | 'after'
+  | 'after-next'
   | 'task-after'
   /** Kills the caller once, before or after the change is made; hangs after it. */
   | 'kill-before'

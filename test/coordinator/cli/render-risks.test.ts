@@ -16,15 +16,9 @@ import { bricks } from '../../support/reports/section-changes.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
-const ofMoves = [
-  'writes-lost-after-chmod',
-  'appends-repeated',
-  'files-lost-in-crash',
-  'wsync-missing',
-  'files-duplicated-in-crash',
-];
+const ofMoves = ['writes-lost-after-chmod'];
 const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
-const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)+\\n?${approval}`);
+const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)*\\n?${approval}`);
 
 const { plan } = recordOf(removalApproved());
 const older = { ...plan, risks: [], reasons: ['as it was written'] };
@@ -50,6 +44,12 @@ test('a preview has them apart from its reasons', async () => {
   expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
 });
 
+test('--move-busy adds the risk of busy files', async () => {
+  const { json } = await serve(buildState(wide, quiet));
+  const shown = (await json('volume', 'shrink', 'vol1', '--move-busy', '--dry-run')).plan;
+  expect(codesOf(shown)).toEqual([...ofMoves, 'busy-files-moved']);
+});
+
 test('a proposal that was stored without them gets them, and keeps its texts and its hash', async () => {
   const { mortar, json } = await serve(buildState(wide, holding(older)));
   expect((await json('plans')).items).toMatchObject([
@@ -63,9 +63,9 @@ test('a proposal that was stored without them gets them, and keeps its texts and
 });
 
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
-  const change = onServer('gluster1', bricks({ rootAclCount: 2 }));
+  const change = onServer('gluster1', bricks({ deletedFiles: { count: 1, bytes: 1 } }));
   const { served, json } = await serve(buildState(wide, { ...holding(plan), change }));
-  const codes = [...ofMoves, 'acls-inherited'];
+  const codes = [...ofMoves, 'deleted-open-files'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);
   expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
@@ -82,7 +82,7 @@ test('a volume names each disk that its proposal formats', async () => {
 });
 
 test.each<[string, Plan, RegExp]>([
-  ['has them', plan, /\nRisk: .*chmod.*\n(Risk: .*\n){4}Remedy: See it/],
+  ['has them', plan, /\nRisk: .*chmod.*\nRemedy: See it/],
   [
     'says if there are more',
     { ...plan, risks: Array(12).fill(plan.risks?.[0]) },

@@ -15,12 +15,12 @@ async function risks(args: string[], spec: StateSpec = {}, cluster = plans.shrin
 
 const sharded = set({ 'features.shard': 'on' });
 const on = (version: string): StateSpec => ({ change: everywhere(runs(version)) });
-const conditional = ['rebalance-deletes-files', 'hard-links-lost', 'shards-corrupted', 'mixed-versions'];
+const conditional = ['rebalance-deletes-files', 'shards-corrupted', 'mixed-versions'];
 
 test.each([
   ['10.3', on('10.3'), plans.shrink, []],
-  ['11.0', on('11.0'), plans.shrink, ['rebalance-deletes-files', 'hard-links-lost']],
-  ['11.1', on('11.1'), plans.shrink, ['hard-links-lost']],
+  ['11.0', on('11.0'), plans.shrink, ['rebalance-deletes-files']],
+  ['11.1', on('11.1'), plans.shrink, []],
   ['shards', sharded, plans.shrink, ['shards-corrupted']],
   ['dispersed', {}, plans['dispersed shrink'], ['mixed-versions']],
 ])('%s', async (_, spec, { cluster }, expected) => {
@@ -36,7 +36,7 @@ test('a hazard that prevents changes comes first, and names them', async () => {
   expect(stdout).toMatch(
     /^rebalance-deletes-files \(GlusterFS 11.0\)\n +Blocking: gluster1 runs .*\n +Trigger: .*\n +Harm: .*\n +Mortar: .*\n +You: +Upgrade/,
   );
-  expect(stdout).toMatch(/Guide: +"Hard links" in \/usr\/share\/.*\/repairs.md/);
+  expect(stdout).toMatch(/Guide: +"Half-moved files" in \/usr\/share\/.*\/recovery.md/);
   const { items } = JSON.parse((await risks(['--json'], on('11.0'))).stdout);
   expect(items[0].obstacles).toMatchObject([{ volume: 'vol1', operations: ['move', 'remove'] }]);
 });

@@ -126,7 +126,10 @@ test.each(['takeCharge', 'save'])(
     isFull = false;
     activation.activate();
     await clock.advance(5);
-    expect(effects).toEqual([...['save', 'adopt', 'send'].map((what) => `${what} record-files`), 'push']);
+    expect(effects).toEqual([
+      ...['save', 'adopt', 'send'].map((what) => `${what} remove-brick-start`),
+      'push',
+    ]);
     activation.stop();
   },
 );

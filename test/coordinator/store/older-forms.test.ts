@@ -6,7 +6,6 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import Database from 'better-sqlite3';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { decodeEntry, encodeEntry } from '../../../coordinator/standby/log-entries.ts';
-import { upgradePlan } from '../../../coordinator/store/older-forms.ts';
 import { closing } from '../../../coordinator/store/open-database.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
 import { restoreBackup } from '../../../coordinator/store/restore-backup.ts';
@@ -43,30 +42,26 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
   expect(plans.size).toBeGreaterThan(5);
   for (const record of before) {
     const { id, steps, risks } = record.plan;
-    // No operator has approved this move, and it would not verify the files.
-    const isEnded =
-      release.startsWith('275f3ba') && record.status === 'proposed' && record.plan.goal.kind === 'rebalance';
+    // No operator has approved this move, and it would have no guards.
+    const isEnded = record.status === 'proposed' && steps.some(({ kind }) => kind === 'rebalance');
+    const plan = {
+      ...record.plan,
+      steps: steps.map((step) =>
+        /^(rebalance|\w+-files)$/.test(step.kind) && step.kind !== 'repair-files'
+          ? { kind: expect.stringMatching(/^former-/), server: step.server }
+          : step,
+      ),
+    };
     const ended = {
       status: 'cancelled',
-      plan: record.plan,
+      plan,
       message: expect.stringContaining('request it again'),
     };
-    expect(plans.get(id)).toMatchObject(isEnded ? ended : record);
+    expect(plans.get(id)).toMatchObject(isEnded ? ended : { ...record, plan });
     expect(plans.get(id)?.plan.risks).toHaveLength(
       risks?.length ?? (steps.some(({ kind }) => kind === 'rebalance') ? 4 : 0),
     );
   }
-});
-
-test('an approved move that would not verify the files ends, unless it has begun', () => {
-  const state = releasedState(releases.find((release) => release.startsWith('275f3ba'))!);
-  const move: PlanRecord = rowsOf(state, 'SELECT record FROM plans WHERE is_open').find(
-    ({ plan, status }) => plan.goal.kind === 'rebalance' && status === 'proposed',
-  );
-  const statusAfter = (attempts: number) =>
-    upgradePlan({ ...move, status: 'running', steps: move.steps.map((step) => ({ ...step, attempts })) })
-      .status;
-  expect([statusAfter(0), statusAfter(1)]).toEqual(['failed', 'running']);
 });
 
 test('a cached report without a section of today keeps its other facts', () => {

@@ -1,4 +1,4 @@
-// `volume create`, `start`, `stop`, `delete`, `set`, `reset` and `add-brick` of the simulated Gluster.
+// `volume create`, `start`, `stop`, `delete`, `set` and `add-brick` of the simulated Gluster.
 import { type Answer, type Failure, leaf, operationReply, reply, xml } from './answer.ts';
 import { judgeSets, prepareBricks, resolveBricks } from './brick-paths.ts';
 import { startBricks, stopBrick } from './bricks.ts';
@@ -185,22 +185,6 @@ export async function setOption(world: World, origin: Daemon, words: readonly st
         }),
     }),
   );
-}
-
-export async function resetOption(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
-  const [name = '', key = ''] = words;
-  const failure = await runTransaction(world, origin, {
-    volume: name,
-    style: 'Staging failed on',
-    validate: (daemon) => withVolume(daemon, name, () => null),
-    commit: (daemon) =>
-      withVolume(daemon, name, (config) => {
-        const options = new Map([...config.options].filter(([other]) => other !== key));
-        storeVolume(daemon, nextGeneration(config, { options }));
-        return null;
-      }),
-  });
-  return operationReply(failure, 'volReset', 'reset volume successful', 'reset volume unsuccessful');
 }
 
 export async function addBrick(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {

@@ -5,15 +5,7 @@ import { wait } from '../../../shared/runtime/clock.ts';
 import { type Answer, notRunning, plainText, reply } from './answer.ts';
 import { wake } from './background.ts';
 import { brickStatus, clientList } from './brick-status.ts';
-import {
-  addBrick,
-  createVolume,
-  deleteVolume,
-  resetOption,
-  setOption,
-  startVolume,
-  stopVolume,
-} from './change-volume.ts';
+import { addBrick, createVolume, deleteVolume, setOption, startVolume, stopVolume } from './change-volume.ts';
 import type { Daemon } from './daemon.ts';
 import { Disconnected } from './links.ts';
 import { detachPeer, peerStatus, probePeer } from './peers.ts';
@@ -94,8 +86,6 @@ function obey(world: World, daemon: Daemon, words: readonly string[]): Promise<A
       return deleteVolume(world, daemon, rest);
     case 'volume set':
       return setOption(world, daemon, rest);
-    case 'volume reset':
-      return resetOption(world, daemon, rest);
     case 'volume add-brick':
       return addBrick(world, daemon, rest);
     case 'volume replace-brick':

@@ -25,15 +25,6 @@ export const wide: ClusterSpec = {
   },
 };
 
-/** By default, Gluster would not move all files of subvolume 2, because subvolume 1 would have less than 10% free. */
-export const nearlyFull: ClusterSpec = {
-  ...wide,
-  servers: alikeServers(2, { b1: { freePercent: 15 }, b2: { freePercent: 92 } }),
-};
-
-/** Allows the removal from `nearlyFull`. */
-export const lowLevel = { mode: 'off', level: { freePercent: 5 } } as const;
-
 /** Returns a pool with a removal that was just approved and has no orders yet. */
 export function removalApproved(spec: StateSpec = quiet, cluster = wide): SimulatedPool {
   const pool = createPool(cluster);

@@ -7,6 +7,7 @@ import { type BrickName, type NewBrick, placeOf, specsOf } from '../../../shared
 import type { Order, Outcome } from '../../../shared/model/plan/order.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { probedServer } from '../../../shared/model/plan/step.ts';
+import { noMark } from '../../../shared/model/volume/leaving-mark.ts';
 import { leavingOption } from '../../../shared/model/volume/volume.ts';
 import {
   buildState,
@@ -170,9 +171,10 @@ export function apply(pool: SimulatedPool, { step }: Order): void {
       const volume = pool.cluster.volumes[step.volume];
       if (volume === undefined) throw new Error(`no volume ${step.volume}`);
       const isNew = step.kind === 'remove-brick-start';
-      const { [leavingOption]: mark, ...options } = volume.options ?? {};
-      if (!isNew && mark === undefined) volume.rebalance = {};
-      volume.options = isNew ? { ...options, [leavingOption]: specsOf(step.bricks.slice(0, 1)) } : options;
+      const isMarked = (volume.options?.[leavingOption] ?? noMark) !== noMark;
+      const mark = isNew ? specsOf(step.bricks.slice(0, 1)) : noMark;
+      if (isNew || isMarked) volume.options = { ...volume.options, [leavingOption]: mark };
+      else volume.rebalance = {};
       volume.leaving = isNew ? step.bricks.map((brick) => specIn(brick, volume)) : [];
       if (step.kind !== 'remove-brick-commit') return;
       const gone = step.bricks.map((brick) => specIn(brick, volume));

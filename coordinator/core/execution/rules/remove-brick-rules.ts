@@ -86,9 +86,11 @@ export const removeBrickStopRule: StepRule<'remove-brick-stop'> = {
   outcomeDone: 'must-show',
   observe: (step, cluster) =>
     observePool(step, cluster, (_, reports) => {
-      if (reports.some(({ volume }) => hasMarkLeft(volume, step.bricks))) return { kind: 'absent' };
-      if (reports.some(({ volume }) => isGone(volume, step)))
-        return failed(`the bricks are already removed from ${step.volume}`);
+      const gone = reports.filter(({ volume }) => isGone(volume, step));
+      const hasMark = reports.some(({ volume }) => hasMarkLeft(volume, step.bricks));
+      // A mark that outlives its bricks would apply to later ones at the same place.
+      if (hasMark && (gone.length === 0 || gone.length === reports.length)) return { kind: 'absent' };
+      if (gone.length > 0) return failed(`the bricks are already removed from ${step.volume}`);
       const open = reports.filter(({ volume }) => hasOpenRemoval(volume, step));
       if (open.length === 0) return { kind: 'shown', note: null };
       // Gluster forgets the task when the number of replicas is lowered, but the other bricks stay marked as leaving.

@@ -76,17 +76,19 @@ describe('a removal of bricks', () => {
     expect(cancel(pool).status).toBe('cancelled');
   });
 
+  test('goes on after its mark, although the window has closed', () => {
+    const pool = removalApproved();
+    run(pool, 1);
+    run(pool, 1, 1000, spec);
+    expect(ordered(pool)).toEqual(['remove-brick-start', 'rebalance']);
+  });
+
   test('is stopped at any time', () => {
     const pool = removalApproved();
     run(pool, 2);
     cancel(pool);
     expect(run(pool, 6, 1000, spec).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual([
-      'record-files',
-      'remove-brick-start',
-      'remove-brick-stop',
-      'verify-files',
-    ]);
+    expect(ordered(pool)).toEqual(['remove-brick-start', 'rebalance', 'stop-moves', 'remove-brick-stop']);
   });
 });
 
@@ -95,5 +97,5 @@ test('a plan ends at once when its volume was deleted, and there is nothing to s
   run(pool, 2);
   delete pool.cluster.volumes.vol1;
   expect(run(pool, 4)).toMatchObject({ status: 'failed', message: 'vol1 was deleted' });
-  expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
+  expect(ordered(pool)).toEqual(['remove-brick-start', 'rebalance']);
 });

@@ -199,7 +199,7 @@ describe('an order whose end the agent does not know', () => {
     run(pool, 2);
     finishRebalances(pool);
     const looked: PlanRecord = run(pool, 2);
-    expect(looked.steps[3]?.message).toBe("Gluster's words for unknown");
+    expect(looked.steps[2]?.message).toBe("Gluster's words for unknown");
     const failed = run(pool, 30, 200_000);
     expect(failed).toMatchObject({
       status: 'failed',

@@ -12,7 +12,7 @@ import {
 } from '../../../support/plans/simulated-pool.ts';
 
 const checks = ['check-emptied', 'check-emptied'];
-const checked = ['record-files', 'remove-brick-start', 'verify-files', ...checks];
+const checked = ['remove-brick-start', 'rebalance', ...checks];
 const brickDown = bricksOn('gluster1', { isUp: false });
 
 /** The last check was ordered, and its result is not read yet. */
@@ -42,12 +42,12 @@ test.each<[string, number, StateSpec, StateSpec, string[]]>([
   expect(ordered(pool)).toEqual([...checked, ...repeated, 'remove-brick-commit', ...checks]);
 });
 
-test('a file that was created during the wait stops the removal', () => {
+test('a file that was created during the wait is moved first', () => {
   const pool = checkedPool();
   run(pool, 1, 60_000, brickDown);
   pool.interfere = ({ step }) => (step.kind === 'check-emptied' ? 'failed' : undefined);
-  expect(run(pool, 6).status).toBe('failed');
-  expect(ordered(pool)).toEqual([...checked, 'check-emptied', 'remove-brick-stop']);
+  expect(run(pool, 6).status).toBe('running');
+  expect(ordered(pool)).toEqual([...checked, 'check-emptied', 'rebalance']);
 });
 
 test('the removal is stopped if the commit has to wait after every check', () => {

@@ -35,7 +35,7 @@ describe('a removal whose commit', () => {
     expect(ordered(pool).at(-1)).toBe('remove-brick-stop');
   });
 
-  test('took effect although it was said to have failed is not stopped, and says so', () => {
+  test('took effect although it was said to have failed only loses its mark, and says so', () => {
     const pool = commitOrdered();
     answer(pool, 'failed');
     run(pool, 1);
@@ -46,7 +46,7 @@ describe('a removal whose commit', () => {
       message:
         "Gluster's words for failed; it could not be stopped: the bricks are already removed from vol1",
     });
-    expect(ordered(pool)).not.toContain('remove-brick-stop');
+    expect(pool.cluster.volumes.vol1?.options).toMatchObject({ 'user.mortar-leaving': 'none' });
   });
 
   test('reached only one server is not changed any more', () => {
@@ -66,7 +66,7 @@ test('an option that the plan has not set yet for another volume stays as it is'
   const pool = removalApproved();
   run(pool, 2);
   const record = recordOf(pool);
-  const [, removal] = record.plan.steps as [Step, StepOf<'remove-brick-start'>];
+  const removal = record.plan.steps[0] as StepOf<'remove-brick-start'>;
   const optionOf = (volumeId: string): Step => {
     const of = { server: removal.server, volume: removal.volume, volumeId: volumeId as VolumeId };
     return { kind: 'set-option', ...of, option: 'cluster.lookup-optimize', value: 'off' };
@@ -84,18 +84,13 @@ describe('what was just begun', () => {
     run(pool, 1);
     expect(cancel(pool)).toMatchObject({ stop: { beganAt: pool.now } });
     const old = { silentMs: { gluster2: 5000 } };
-    expect(run(pool, 3, 1000, old).steps.at(-2)).toMatchObject({
+    expect(run(pool, 3, 1000, old).steps.at(-1)).toMatchObject({
       status: 'waiting',
       message: 'waiting for new reports of gluster2, which show what was started',
     });
-    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
+    expect(ordered(pool)).toEqual(['remove-brick-start']);
     expect(run(pool, 4).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual([
-      'record-files',
-      'remove-brick-start',
-      'remove-brick-stop',
-      'verify-files',
-    ]);
+    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
   });
 
   test('is stopped only when its own order has ended, although the reports show it before', () => {
@@ -109,15 +104,10 @@ describe('what was just begun', () => {
     pool.interfere = () => undefined;
     cancel(pool);
     expect(run(pool, 20).status).toBe('stopping');
-    expect(ordered(pool)).toEqual(['record-files', 'remove-brick-start']);
+    expect(ordered(pool)).toEqual(['remove-brick-start']);
     answer(pool, 'done');
     expect(run(pool, 5).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual([
-      'record-files',
-      'remove-brick-start',
-      'remove-brick-stop',
-      'verify-files',
-    ]);
+    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
   });
 
   test('is not taken for ended while an order that was heard late may still be at it', () => {
@@ -126,18 +116,13 @@ describe('what was just begun', () => {
     run(pool, 1);
     pool.interfere = () => undefined;
     cancel(pool);
-    const [, order] = pool.orders;
+    const [order] = pool.orders;
     pool.now = order!.deadline + 240_000;
     expect(run(pool, 5).status).toBe('stopping');
     apply(pool, order!);
     answer(pool, 'done');
     expect(run(pool, 5).status).toBe('cancelled');
-    expect(ordered(pool)).toEqual([
-      'record-files',
-      'remove-brick-start',
-      'remove-brick-stop',
-      'verify-files',
-    ]);
+    expect(ordered(pool)).toEqual(['remove-brick-start', 'remove-brick-stop']);
   });
 
   test('has half an hour of its own to be stopped in, however long it took', () => {
@@ -151,7 +136,7 @@ describe('what was just begun', () => {
       status: 'failed',
       message: expect.stringMatching(/^cancelled by ann; it could not be stopped: given up after 30 min/),
     });
-    expect(pool.orders).toHaveLength(length);
+    expect(ordered(pool).slice(length)).toEqual(['stop-moves']);
     expect(recordOf(pool).plan.goal.kind).toBe('shrink');
   });
 });

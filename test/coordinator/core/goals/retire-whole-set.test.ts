@@ -51,9 +51,8 @@ test.each(Object.entries(shapes))('%s never has fewer copies', (_, volume) => {
     ...[
       'add-brick',
       'fix-layout',
-      'record-files',
       'remove-brick-start',
-      'verify-files',
+      'rebalance',
       ...checks,
       'remove-brick-commit',
       ...checks,
@@ -94,38 +93,7 @@ test('clients find the files that have moved: lookup-optimize is turned off firs
   );
 });
 
-test('files also move where less is free than Gluster leaves on a brick: its limit is lowered meanwhile', () => {
-  const servers = alikeServers(5, { b1: { freePercent: 7 }, b2: { freePercent: 95 } });
-  const cluster: ClusterSpec = { servers, volumes: { vol1: shapes['replica 2']! } };
-  const { decision, plan } = preview(cluster);
-  expect(decision).toMatchObject({ kind: 'proposed' });
-  expect(plan?.steps.map((step) => (step.kind === 'set-option' ? step.value : step.kind))).toEqual([
-    ...['make-brick-directory', 'make-brick-directory', 'add-brick', 'fix-layout'],
-    ...[
-      'record-files',
-      '1%',
-      'remove-brick-start',
-      'verify-files',
-      'check-emptied',
-      'check-emptied',
-      'remove-brick-commit',
-    ],
-    ...['check-emptied', 'check-emptied', '10%', 'detach-peer'],
-  ]);
-  const two = ['gluster2:b1/vol1-1', 'gluster3:b1/vol1-1', 'gluster4:b3/vol1-2', 'gluster5:b3/vol1-2'];
-  const beside = preview({
-    servers: alikeServers(5, { b1: { freePercent: 80 }, b2: { freePercent: 98 }, b3: { freePercent: 12 } }),
-    volumes: { vol1: { ...shapes['replica 2']!, bricks: two } },
-  });
-  expect(beside.plan?.steps.some(({ kind }) => kind === 'set-option')).toBe(false);
-  const withOwn = { ...shapes['replica 2']!, options: { ...options, 'cluster.min-free-disk': '5%' } };
-  const view = viewCluster(buildState({ servers, volumes: { vol1: withOwn } }), morning);
-  expect(checkPlan(plan!, view, () => defaultPolicy).map(({ sentence }) => sentence)).toEqual([
-    'cluster.min-free-disk of vol1 is now 5%, which the plan would overwrite',
-  ]);
-});
-
-test('a retirement that is cancelled during its second move stops that move and restores the limit', () => {
+test('a retirement that is cancelled during its second move stops that move', () => {
   const full = { b1: { freePercent: 8 }, b2: { freePercent: 8 } };
   const servers = alikeServers(5, { ...full, b3: { freePercent: 98 }, b4: { freePercent: 98 } });
   const vol2 = { ...shapes['replica 2']!, bricks: ['gluster2:b2/vol2-1', 'gluster3:b2/vol2-1'] };
@@ -141,14 +109,11 @@ test('a retirement that is cancelled during its second move stops that move and 
     finishRebalances(pool);
     run(pool, 1, 1000, off);
   }
-  const limits = () =>
-    ['vol1', 'vol2'].map((name) => pool.cluster.volumes[name]?.options?.['cluster.min-free-disk']);
-  expect(limits()).toEqual(['10%', '1%']);
   cancel(pool);
   expect(run(pool, 20, 1000, off).status).toBe('cancelled');
   expect(ordered('remove-brick-stop')).toBe(1);
-  expect(limits()).toEqual(['10%', '10%']);
-  expect(pool.orders.filter(({ step }) => step.kind === 'set-option')).toHaveLength(4);
+  const marks = ['vol1', 'vol2'].map((name) => pool.cluster.volumes[name]?.options?.['user.mortar-leaving']);
+  expect(marks).toEqual(['none', 'none']);
 });
 
 describe('a retirement that is repeated', () => {
@@ -190,7 +155,7 @@ describe('a retirement that is repeated', () => {
     const pool = cancelledAfter(6, cluster);
     const plan = start(pool);
     expect(plan.reasons.join()).toMatch(/retire-gluster3-\S+ has already added a subvolume/);
-    expect(plan.steps[plan.steps.findLastIndex(({ kind }) => kind === 'remove-brick-start') - 2]?.kind).toBe(
+    expect(plan.steps[plan.steps.findLastIndex(({ kind }) => kind === 'remove-brick-start') - 1]?.kind).toBe(
       'fix-layout',
     );
     expect(plan.after.bricks).toBe(count);
@@ -245,6 +210,11 @@ test('the judge refuses a removal without a successor, a brick that is not looke
   const without = (kind: Step['kind']) => good.steps.filter((step) => step.kind !== kind);
   expect(judge(good.steps)).toBe('');
   expect(judge(without('add-brick'))).toMatch(/^form/m);
+  expect(judge(without('rebalance'))).toMatch(/^form/m);
+  const busy = good.steps.map(
+    (step): Step => (step.kind === 'rebalance' ? { ...step, takesBusy: true } : step),
+  );
+  expect(judge(busy)).toMatch(/^form/m);
   expect(judge(without('check-emptied'))).toMatch(/^form/m);
   expect(judge(without('remove-brick-commit'))).toMatch(/^form/m);
   const partly = good.steps.map((step) =>

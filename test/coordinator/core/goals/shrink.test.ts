@@ -1,7 +1,9 @@
 // A volume that is to be made smaller: which subvolume goes, what stands in the way, and what the judge finds.
+
 import { describe, expect, test } from 'vitest';
 import { checkPlan, endObsoleteProposals } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
+import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -15,7 +17,6 @@ import {
   buildState,
   type ClusterSpec,
   morning,
-  onServer,
   type StateSpec,
   seenValue,
 } from '../../../support/clusters/cluster-builder.ts';
@@ -23,8 +24,6 @@ import { declare } from '../../../support/clusters/declare.ts';
 import { declaring } from '../../../support/clusters/declaring.ts';
 import { wide } from '../../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../../support/plans/replacement-cases.ts';
-import { riskSentences } from '../../../support/plans/risk-sentences.ts';
-import { gluster } from '../../../support/reports/section-changes.ts';
 
 function preview(cluster: ClusterSpec = wide, subvolume: number | null = null, spec: StateSpec = {}) {
   const request = { kind: 'shrink', volume: 'vol1' as VolumeName, subvolume } as const;
@@ -50,17 +49,27 @@ test('a proposal that the volume has outgrown is not kept, and ends', () => {
   expect(ended?.message).toBe('vol1 has 6 bricks now, and the plan was written for 4');
 });
 
-test.each([
-  ['10.3', false],
-  ['11.1', true],
-])('on %s, the warning of lost hard links is %s', (version, isWarned) => {
-  const { plan } = preview(wide, null, {
-    change: onServer(
-      'gluster2',
-      gluster(() => ({ version })),
-    ),
-  });
-  expect(riskSentences(plan).join().includes('hard links')).toBe(isWarned);
+test.each([true, undefined] as const)('busy files move, with their risk, if takesBusy is %s', (takesBusy) => {
+  const request = { kind: 'shrink', volume: 'vol1' as VolumeName, subvolume: null } as const;
+  // An open proposal of the other kind is not taken for this one.
+  const other = previewRequest(
+    buildState(wide, quiet),
+    { ...request, ...(!takesBusy && { takesBusy: true }) },
+    morning,
+  );
+  const open = proposePlan((other as Preview).plan!);
+  const state = buildState(wide, { ...quiet, rest: { plans: new Map([[open.plan.id, open]]) } });
+  const { plan, decision } = previewRequest(
+    state,
+    { ...request, ...(takesBusy && { takesBusy }) },
+    morning,
+  ) as Preview;
+  expect(decision.kind).toBe('proposed');
+  expect(plan?.steps.find((step) => step.kind === 'rebalance')?.takesBusy).toBe(takesBusy);
+  expect(plan?.risks.map(({ code }) => code)).toEqual([
+    'writes-lost-after-chmod',
+    ...(takesBusy ? ['busy-files-moved'] : []),
+  ]);
 });
 
 const kinds = (plan: Plan | null) => plan?.steps.map(({ kind }) => kind);
@@ -91,9 +100,8 @@ describe('a preview', () => {
     const { decision, plan } = preview();
     expect(decision.kind).toBe('proposed');
     expect(kinds(plan)).toEqual([
-      'record-files',
       'remove-brick-start',
-      'verify-files',
+      'rebalance',
       'check-emptied',
       'check-emptied',
       'remove-brick-commit',
@@ -119,9 +127,9 @@ describe('a preview', () => {
     const { decision, plan } = preview(hiding);
     expect(decision.kind).toBe('proposed');
     expect(plan?.reasons.join()).toMatch(/cluster\.lookup-optimize is turned off first/);
-    expect(kinds(plan)?.slice(1, 3)).toEqual(['set-option', 'remove-brick-start']);
-    expect(plan?.steps[1]).toMatchObject({ option: 'cluster.lookup-optimize', value: 'off' });
-    const without = { ...plan!, steps: plan!.steps.toSpliced(1, 1) };
+    expect(kinds(plan)?.slice(0, 2)).toEqual(['set-option', 'remove-brick-start']);
+    expect(plan?.steps[0]).toMatchObject({ option: 'cluster.lookup-optimize', value: 'off' });
+    const without = { ...plan!, steps: plan!.steps.slice(1) };
     const judged = checkPlan(
       { ...without, hash: hashPlan(without) },
       viewCluster(buildState(hiding), morning),
@@ -220,39 +228,48 @@ describe('the judge', () => {
     ['nothing in a plan as it was written', judge((plan) => plan), null],
     [
       'nothing in a plan without the final checks',
-      judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 6) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.slice(0, 5) })),
       null,
     ],
     [
       'a final check before the commit',
-      judge((plan) => ({ ...plan, steps: plan.steps.with(3, plan.steps[6]!) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.with(2, plan.steps[5]!) })),
       /^form/,
     ],
     [
       'a final check of a brick that stays',
       judge((plan) => ({
         ...plan,
-        steps: plan.steps.with(6, { ...plan.steps[6]!, path: '/bricks/b1/vol1-1' } as Step),
+        steps: plan.steps.with(5, { ...plan.steps[5]!, path: '/bricks/b1/vol1-1' } as Step),
       })),
       /^form/,
     ],
+    ['no move', judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(1, 1) })), /^form/],
+    ...Object.entries({
+      'a move off a brick that stays': { path: '/bricks/b1/vol1-1' },
+      'a move of busy files that was not requested': { takesBusy: true },
+    }).map(([name, change]): [string, string[], RegExp] => [
+      name,
+      judge((plan) => ({ ...plan, steps: plan.steps.with(1, { ...plan.steps[1]!, ...change } as Step) })),
+      /^form/,
+    ]),
     ['half a subvolume', judge((plan) => withBricks(plan, 1)), /^10 .*not whole subvolumes/m],
     [
       'a brick that is not walked',
-      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(3, 2) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(2, 2) })),
       /^form/,
     ],
     [
       'a brick looked through that stays',
       judge((plan) => ({
         ...plan,
-        steps: plan.steps.toSpliced(3, 0, { ...plan.steps[3]!, path: '/bricks/b1/vol1-1' } as Step),
+        steps: plan.steps.toSpliced(2, 0, { ...plan.steps[2]!, path: '/bricks/b1/vol1-1' } as Step),
       })),
       /^form/,
     ],
     [
       'a brick looked through twice, and another not at all',
-      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(4, 1, plan.steps[3]!) })),
+      judge((plan) => ({ ...plan, steps: plan.steps.toSpliced(3, 1, plan.steps[2]!) })),
       /^form/,
     ],
     [

@@ -90,7 +90,7 @@ export interface HazardCase {
   readonly replans?: readonly string[];
   /** The plans that name this risk, with the steps that cause it. */
   readonly warns?: readonly [RiskCode, Held];
-  /** Set if the approval can find it by a new placement or an independent check, which have other words. */
+  /** Set if the approval can find it by a new placement or an independent check, or names another operation, in other words. */
   readonly hasOwnWords?: true;
 }
 

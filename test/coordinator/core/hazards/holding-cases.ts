@@ -62,6 +62,7 @@ export const holdingCases: Record<string, HazardCase> = {
     replans,
     appears: set({ 'features.shard': 'on' }),
     says: /is sharded/,
+    hasOwnWords: true,
     holds: moves,
   },
   'lookup-optimize': {
@@ -171,6 +172,7 @@ export const holdingCases: Record<string, HazardCase> = {
     of: 'shards-diverted',
     appears: set({ 'features.shard': 'on' }),
     says: /is sharded/,
+    hasOwnWords: true,
     holds: moves,
     replans,
   },
@@ -178,6 +180,7 @@ export const holdingCases: Record<string, HazardCase> = {
     of: 'shards-hidden',
     appears: set({ 'features.shard': 'on' }),
     says: /is sharded/,
+    hasOwnWords: true,
     holds: moves,
     replans,
   },

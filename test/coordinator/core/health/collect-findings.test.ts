@@ -35,6 +35,7 @@ import { loadCases } from './load-cases.ts';
 import { meshCases, noTrouble } from './mesh-cases.ts';
 import { messageCases } from './message-cases.ts';
 import { mountCases } from './mount-cases.ts';
+import { moveCases } from './move-cases.ts';
 import { optionCases } from './option-cases.ts';
 import { outsiderCases } from './outsider-cases.ts';
 import { ownCases } from './own-cases.ts';
@@ -65,6 +66,7 @@ const allCases = [
   ...outsiderCases,
   ...messageCases,
   ...removalCases,
+  ...moveCases,
   ...stuckCases,
   ...declaredCases,
   ...tamperCases,

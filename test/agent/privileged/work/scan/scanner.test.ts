@@ -134,7 +134,7 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     asClient(`${script}; touch {1..20}; ln 1 second`);
     sh(`${script}; touch direct`);
     const { told, until, nextPass } = start();
-    expect(await nextPass()).toMatchObject({ hasHardLinks: true, usage: { files: 22 } });
+    expect(await nextPass()).toMatchObject({ usage: { files: 22 } });
     await until(() => expect(told()?.damaged).toEqual([{ sign: 'foreign', path: `${text}direct` }]));
   });
 
@@ -239,14 +239,11 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
       passedFrom: 1,
       usage,
       holeBytes: 4,
-      hasHardLinks: true,
       hasMore: true,
     });
     await hanging.stop();
     const { told, until } = start(onePass);
-    await until(() =>
-      expect(told()).toMatchObject({ ...found, passedFrom: 3, usage: { files: 2 }, hasHardLinks: true }),
-    );
+    await until(() => expect(told()).toMatchObject({ ...found, passedFrom: 3, usage: { files: 2 } }));
   });
 
   test('does not look at what is not the brick of its volume', async () => {
@@ -283,7 +280,6 @@ describe.runIf(canMakeBricks)('the scan', { timeout: 120_000 }, () => {
     const { nextPass } = start();
     expect(await nextPass()).toMatchObject({
       holeBytes: expect.closeTo(100 * 1024 ** 2, -5),
-      hasHardLinks: true,
     });
     sh('rm second; truncate -s 0 image');
     await nextPass();

@@ -35,7 +35,6 @@ const info = glusterFixture('volume-info-after-busy.xml');
 const gone = info.replace(/<brick uuid="29ab[^\n]*\n/, '').replace('<brickCount>2', '<brickCount>1');
 const none = glusterFixture('remove-brick-status-none.xml');
 const running = glusterFixture('remove-brick-status-running.xml');
-const done = glusterFixture('remove-brick-status-done.xml');
 const of = {
   server: self,
   volume: 'dist' as VolumeName,
@@ -48,47 +47,27 @@ const commit: StepOf<'remove-brick-commit'> = { kind: 'remove-brick-commit', ...
 const stop: StepOf<'remove-brick-stop'> = { kind: 'remove-brick-stop', ...of };
 const command = (word: string) => `--mode=script --xml volume remove-brick dist fx2:/b/b/dist ${word}`;
 
-const node = /<node>.*?<\/node>/s;
-/** The status of a completed removal, with one server for each count. */
-const withFailures = (...counts: number[]): string =>
-  done.replace(node, (one) =>
-    counts.map((count) => one.replace('<failures>0', `<failures>${count}`)).join(''),
-  );
+const marking = (value: string) => `--mode=script --xml volume set dist user.mortar-leaving ${value}`;
+const withMark = (text: string, value = 'fx2:/b/b/dist'): string =>
+  text
+    .replace(/<optCount>(\d+)</, (_, count: string) => `<optCount>${Number(count) + 1}<`)
+    .replace('</options>', `<option><name>user.mortar-leaving</name><value>${value}</value></option>$&`);
+const answer = glusterFixture('remove-brick-commit.xml');
+const alreadyDone = { kind: 'done', message: 'already done' };
 
 describe('a removal', () => {
-  test('is begun once', async () => {
-    gluster.set({
-      info,
-      task: none,
-      answer: glusterFixture('remove-brick-start.xml'),
-      'task-after': running,
-    });
-    expect(await runStep(start, edges)).toMatchObject({
-      kind: 'done',
-      message: expect.stringMatching(/started to move/),
-    });
-    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'already done' });
-    expect(gluster.changes()).toEqual([command('start')]);
+  test('marks its subvolume once, as glusterd spells it, and starts no task', async () => {
+    const spelt = info.replaceAll('fx2:', 'FX2:');
+    gluster.set({ info: spelt, answer, after: withMark(spelt, 'FX2:/b/b/dist') });
+    expect(await runStep(start, edges)).toEqual({ kind: 'done', message: 'marked fx2:/b/b/dist as leaving' });
+    expect(await runStep(start, edges)).toEqual(alreadyDone);
+    expect(gluster.changes()).toEqual([marking('FX2:/b/b/dist')]);
   });
 
   test('is stopped although the number of bricks has changed', async () => {
-    gluster.set({ info, task: done, answer: glusterFixture('remove-brick-start.xml'), 'task-after': none });
+    gluster.set({ info, task: running, answer, 'task-after': none });
     expect(await runStep({ ...stop, brickCountBefore: 3 }, edges)).toMatchObject({ kind: 'done' });
     expect(gluster.changes()).toEqual([command('stop')]);
-  });
-
-  test('is not begun on a version that loses files in it', async () => {
-    gluster.set({
-      version: 'glusterfs 11.0\n',
-      info,
-      task: none,
-      answer: glusterFixture('remove-brick-start.xml'),
-    });
-    expect(await runStep(start, edges)).toMatchObject({
-      kind: 'refused',
-      message: expect.stringMatching(/can delete files/),
-    });
-    expect(gluster.changes()).toEqual([]);
   });
 
   test.each<[string, string, Partial<typeof start>, RegExp]>([
@@ -103,14 +82,15 @@ describe('a removal', () => {
       'half a subvolume would go',
       info.replace('<replicaCount>1', '<replicaCount>2'),
       {},
-      /not whole subvolumes of 2/,
+      /not one whole subvolume of 2/,
     ],
     [
       'nothing would stay',
-      info,
+      info.replace('<replicaCount>1', '<replicaCount>2'),
       { bricks: [...of.bricks, { ...of.bricks[0]!, host: 'fx1' as ServerName }] },
       /would have no bricks left/,
     ],
+    ['another subvolume is marked', withMark(info, 'fx1:/b/b/dist'), {}, /fx1:\S+ is already leaving/],
   ])('is refused where %s', async (_, text, change, message) => {
     gluster.set({ info: text, task: none, answer: glusterFixture('remove-brick-start.xml') });
     expect(await runStep({ ...start, ...change }, edges)).toMatchObject({
@@ -120,38 +100,53 @@ describe('a removal', () => {
     expect(gluster.changes()).toEqual([]);
   });
 
-  test('is committed once, when all files have moved', async () => {
-    gluster.set({ info, task: done, answer: glusterFixture('remove-brick-commit.xml'), after: gone });
-    expect(await runStep(commit, edges)).toMatchObject({
-      kind: 'done',
-      message: expect.stringMatching(/^removed fx2/),
+  test('is committed once, and then loses its mark', async () => {
+    gluster.set({
+      info: withMark(info),
+      answer,
+      after: withMark(gone),
+      'after-next': withMark(gone, 'none'),
     });
-    expect(await runStep(commit, edges)).toEqual({ kind: 'done', message: 'already done' });
-    expect(gluster.changes()).toEqual([command('commit')]);
+    expect(await runStep(commit, edges)).toEqual({
+      kind: 'done',
+      message: 'removed fx2:/b/b/dist from dist',
+    });
+    expect(await runStep(commit, edges)).toEqual(alreadyDone);
+    expect(gluster.changes()).toEqual([command('force'), marking('none')]);
+  });
+
+  test('only loses its mark if its bricks are gone', async () => {
+    gluster.set({ info: withMark(gone), answer, after: withMark(gone, 'none') });
+    expect(await runStep(commit, edges)).toMatchObject({ kind: 'done' });
+    expect(gluster.changes()).toEqual([marking('none')]);
   });
 
   test.each([
-    ['files still move', running, 'busy', /not all files have been moved: started/],
-    ['it was never begun', none, 'failed', /no removal of these bricks/],
-    ['files failed', done.replaceAll('<failures>0', '<failures>3'), 'failed', /3 files could not be moved/],
-    ['files failed on one of three servers', withFailures(0, 2, 0), 'failed', /^2 files could not be moved/],
-    ['files failed on several servers', withFailures(1, 0, 4), 'failed', /^5 files could not be moved/],
-    [
-      'files still move on the second server',
-      done.replace(node, `$&${node.exec(running)?.[0]}`),
-      'busy',
-      /moved: started$/,
-    ],
-  ])('is not committed where %s', async (_, task, kind, message) => {
-    gluster.set({ info, task, answer: glusterFixture('remove-brick-commit.xml') });
-    expect(await runStep(commit, edges)).toMatchObject({
-      kind,
-      message: expect.stringMatching(message),
+    ['nothing is marked', info],
+    ['the mark has ended', withMark(info, 'none')],
+    ['another subvolume is marked', withMark(info, 'fx1:/b/b/dist')],
+  ])('is not committed where %s', async (_, text) => {
+    gluster.set({ info: text, answer });
+    expect(await runStep(commit, edges)).toEqual({
+      kind: 'failed',
+      message: 'the bricks are not marked as leaving dist',
     });
     expect(gluster.changes()).toEqual([]);
   });
 
-  test('is stopped once', async () => {
+  test.each([
+    ['fx2:/b/b/dist', ['ending', 'none']],
+    ['ending', ['none']],
+    ['fx1:/b/b/dist', []],
+  ])('with the mark %s is stopped by the values %j', async (mark, values) => {
+    const ended = withMark(info, 'none');
+    gluster.set({ info: withMark(info, mark), task: none, answer, after: ended });
+    expect(await runStep(stop, edges)).toMatchObject({ kind: 'done' });
+    expect(await runStep(stop, edges)).toEqual(alreadyDone);
+    expect(gluster.changes()).toEqual(values.map(marking));
+  });
+
+  test('of an operator is stopped once', async () => {
     gluster.set({ info, task: running, answer: glusterFixture('remove-brick-stop.xml'), 'task-after': none });
     expect(await runStep(stop, edges)).toMatchObject({
       kind: 'done',

@@ -1,5 +1,4 @@
-// A retirement lowers cluster.min-free-disk before it moves the files of a nearly full volume. An expansion of that volume would keep the limit
-// low for days, so the two wait for each other.
+// A retirement marks a subvolume as leaving before it moves its files. No bricks may be added then, so it and an expansion wait for each other.
 import { expect, test } from 'vitest';
 import { startPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
@@ -57,10 +56,9 @@ function pass(pool: SimulatedPool, seconds: number, spec: StateSpec, isMoving = 
   }
 }
 
-const isLimitLow = (pool: SimulatedPool): boolean =>
-  pool.cluster.volumes.vol1?.options?.['cluster.min-free-disk'] === '1%';
+const isMarked = (pool: SimulatedPool): boolean => (pool.cluster.volumes.vol1?.leaving?.length ?? 0) > 0;
 
-test('the limit stays until an expansion that began before has ended, however long that takes', () => {
+test('no subvolume is marked until an expansion that began before has ended, however long that takes', () => {
   const pool = createPool(cluster);
   const closed: Policy['window'] = { days: ['sun'], from: '02:00', to: '03:00' };
   const longWork = { ...defaultPolicy.longWork, throttle: 'lazy' } as const;
@@ -78,16 +76,16 @@ test('the limit stays until an expansion that began before has ended, however lo
     pass(pool, 2, open, true);
     pool.now += 60_000;
   }
-  expect([expanded()?.status, retired()?.status, isLimitLow(pool)]).toEqual(['running', 'running', false]);
+  expect([expanded()?.status, retired()?.status, isMarked(pool)]).toEqual(['running', 'running', false]);
   pass(pool, 60, open);
-  expect([expanded()?.status, retired()?.status, isLimitLow(pool)]).toEqual(['done', 'done', false]);
+  expect([expanded()?.status, retired()?.status, isMarked(pool)]).toEqual(['done', 'done', false]);
 });
 
-test('the volume is not expanded while the limit is low', () => {
+test('the volume is not expanded while a subvolume is marked', () => {
   const pool = createPool(cluster);
   const spec: StateSpec = { policies: { vol1: policyWith({}) } };
   const retired = start(pool, retirement, spec);
-  while (!isLimitLow(pool)) pass(pool, 1, spec);
+  while (!isMarked(pool)) pass(pool, 1, spec);
   const whileHealing = { ...spec, change: healing('vol1') };
   pass(pool, 10, whileHealing);
   expect(retired()?.status).toBe('running');
