@@ -1,13 +1,12 @@
 // The progress of a plan's long work: how much was moved or healed, the average speed and the time left. It is computed from the newest
 // reports and what was stored with the first order, so a restarted coordinator returns the same.
-import { isUnderWay, type PlanRecord, type StepProgress, stepsOf } from '../../../shared/model/plan/plan.ts';
+import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
 import { withMoveId } from './rules/move-rules.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
-import { hasStandstill } from './volume-task.ts';
 
 export interface JobProgress extends WorkDone {
   readonly kind: Step['kind'];
@@ -33,7 +32,8 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const { bytes } = done;
     const isEstimated = done.share === null;
     const share = done.share ?? expectedShare(record, bytes);
-    const isTelling = share !== null && share > 0 && share < 1 && isAdvancing(step, cluster, progress);
+    const isTelling =
+      share !== null && share > 0 && share < 1 && stuckSince(step, cluster, progress) === null;
     return {
       kind: step.kind,
       stepIndex,
@@ -46,12 +46,6 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     };
   }
   return null;
-}
-
-function isAdvancing(step: Step, cluster: Cluster, progress: StepProgress): boolean {
-  return 'taskIdBefore' in step
-    ? !hasStandstill(step.volumeId, cluster)
-    : stuckSince(step, cluster, progress) === null;
 }
 
 /**

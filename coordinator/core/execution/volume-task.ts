@@ -1,5 +1,3 @@
-// The fix-layout that a step has started, told apart from others by its ID.
-import type { VolumeId } from '../../../shared/model/names.ts';
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
@@ -56,15 +54,6 @@ export function describeStandstill(reports: readonly VolumeReport[]): string | n
   return still.length === 0
     ? null
     : `waiting for the process of the task on ${listServers(still)}; if that lasts, see mortar health`;
-}
-
-/** Whether the process of the volume's task is missing, idle or in a loop on an online server. */
-export function hasStandstill(volumeId: VolumeId, cluster: Cluster): boolean {
-  const known = volumeById(cluster, volumeId);
-  return (
-    known !== undefined &&
-    freshReportsOf(cluster.servers, known.volume).some(({ volume }) => standsStill(volume))
-  );
 }
 
 function standsStill({ rebalance }: Volume): boolean {

@@ -1,14 +1,17 @@
 // A plan that is cancelled or fails while what it began runs: it is being stopped, and has ended only then. So say the answer,
 // the list, the decision, the journal and the command.
+
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { journalEntries } from '../../../coordinator/loop/journal-entries.ts';
 import { removalApproved, run } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
 import { activate, stateOf } from '../../support/plans/simulated-pool.ts';
+import { changeMoves } from '../../support/reports/moves.ts';
 import { runMortar } from '../cli/run-mortar.ts';
 import { serveOnPort } from './served-state.ts';
 
-const stop = 'stop the removal of gluster1:/bricks/b2/vol1-2, gluster2:/bricks/b2/vol1-2 from vol1';
+const stop =
+  'stop moving files of vol1 off gluster1:/bricks/b2/vol1-2; stop the removal of gluster1:/bricks/b2/vol1-2, gluster2:/bricks/b2/vol1-2 from vol1';
 
 /** The API over a removal whose files move, which an operator has just cancelled. */
 async function cancelled() {
@@ -45,7 +48,7 @@ describe('a plan that is cancelled while its work runs', () => {
     const { served } = await cancelled();
     const { decision } = (await served.api.inject('/v1/volumes/vol1')).json();
     expect(decision.sentence).toMatch(
-      /, stopping \(cancelled by an operator on the coordinator host\), step 9 of 10: stop the removal of /,
+      /, stopping \(cancelled by an operator on the coordinator host\), step 8 of 9: stop moving files of /,
     );
   });
 
@@ -62,7 +65,7 @@ describe('a plan that is cancelled while its work runs', () => {
 test('a plan that fails is stopped first, and has ended when that is done, in the journal', () => {
   const pool = removalApproved();
   run(pool, 2);
-  pool.cluster.volumes.vol1!.rebalance = { taskId: 'task-9', status: 'completed', failures: 2 };
+  changeMoves(pool.cluster, { status: 'failed', message: '1 file is too large' });
   const told: string[] = [];
   for (let turn = 0; turn < 5; turn += 1) {
     const before = { plans: pool.memory.plans, decisions: [] };
@@ -73,7 +76,6 @@ test('a plan that fails is stopped first, and has ended when that is done, in th
   expect(told).toEqual([
     'step-failed',
     'plan-stopping',
-    'order-sent',
     'step-done',
     'order-sent',
     'step-done',

@@ -23,7 +23,7 @@ test('--dry-run shows the fill of each subvolume, the data to move and the steps
   expect(code).toBe(0);
   expect(stdout).toMatch(/^ +1 +100 GiB +90\.0% +50\.0% +-40 GiB$/m);
   expect(stdout).toMatch(/^ +2 +100 GiB +10\.0% +50\.0% +\+40 GiB$/m);
-  expect(stdout).toContain('Data to move: 40 GiB\nExpected duration: unknown');
+  expect(stdout).toContain('Data to move: 40 GiB\nExpected duration: 13m 39s (at an assumed rate)');
   expect(stdout).toMatch(
     /1\. set cluster\.lookup-optimize .* off\n {2}2\. fix the layout .*\n {2}3\. set cluster\.rebal-throttle .* lazy\n {2}4\. rebalance vol1: .* gluster1:\/bricks\/b1\/vol1,/,
   );

@@ -1,4 +1,5 @@
 // The risks of a plan are data in the API, and stand right above each way to approve it.
+
 import { expect, onTestFinished, test } from 'vitest';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { findMatters } from '../../../coordinator/core/notifications/find-matters.ts';
@@ -7,18 +8,19 @@ import { proposePlan } from '../../../coordinator/core/plans/propose-plan.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { Notification } from '../../../shared/model/findings/notification.ts';
 import type { Plan } from '../../../shared/model/plan/plan.ts';
-import { alikeServers, buildState, morning, onServer } from '../../support/clusters/cluster-builder.ts';
+import { alikeServers, buildState, morning } from '../../support/clusters/cluster-builder.ts';
+import { onVolumes, snapshotFrom } from '../../support/clusters/volume-snapshots.ts';
 import { recordOf } from '../../support/plans/plan-in-flight.ts';
 import { uneven } from '../../support/plans/rebalance-in-flight.ts';
 import { removalApproved, wide } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
-import { bricks } from '../../support/reports/section-changes.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
 const ofMoves = ['writes-lost-after-chmod'];
 const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
-const above = (approval: string) => new RegExp(`Risks:\\n  - .*chmod.*\\n(  .*\\n)*\\n?${approval}`);
+const above = (approval: string) =>
+  new RegExp(`Risks:\\n  - .*last milliseconds.*\\n(  .*\\n)*\\n?${approval}`);
 
 const { plan } = recordOf(removalApproved());
 const older = { ...plan, risks: [], reasons: ['as it was written'] };
@@ -63,9 +65,9 @@ test('a proposal that was stored without them gets them, and keeps its texts and
 });
 
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
-  const change = onServer('gluster1', bricks({ deletedFiles: { count: 1, bytes: 1 } }));
+  const change = onVolumes(() => ({ snapshots: [snapshotFrom(1)] }));
   const { served, json } = await serve(buildState(wide, { ...holding(plan), change }));
-  const codes = [...ofMoves, 'deleted-open-files'];
+  const codes = [...ofMoves, 'snapshots-fill-pool', 'restore-reverts-bricks'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);
   expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
@@ -82,7 +84,7 @@ test('a volume names each disk that its proposal formats', async () => {
 });
 
 test.each<[string, Plan, RegExp]>([
-  ['has them', plan, /\nRisk: .*chmod.*\nRemedy: See it/],
+  ['has them', plan, /\nRisk: .*last milliseconds.*\nRemedy: See it/],
   [
     'says if there are more',
     { ...plan, risks: Array(12).fill(plan.risks?.[0]) },

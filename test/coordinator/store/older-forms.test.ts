@@ -42,8 +42,8 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
   expect(plans.size).toBeGreaterThan(5);
   for (const record of before) {
     const { id, steps, risks } = record.plan;
-    // No operator has approved this move, and it would have no guards.
-    const isEnded = record.status === 'proposed' && steps.some(({ kind }) => kind === 'rebalance');
+    // Its move would have no guards.
+    const isEnded = record.endedAt === null && steps.some(({ kind }) => kind === 'rebalance');
     const plan = {
       ...record.plan,
       steps: steps.map((step) =>
@@ -53,7 +53,7 @@ test.each(releases)('the plans of %s keep their steps, and have their risks', (r
       ),
     };
     const ended = {
-      status: 'cancelled',
+      status: record.status === 'proposed' ? 'cancelled' : 'stopping',
       plan,
       message: expect.stringContaining('request it again'),
     };

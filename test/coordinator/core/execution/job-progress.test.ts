@@ -14,10 +14,7 @@ import {
   morning,
   type StateSpec,
 } from '../../../support/clusters/cluster-builder.ts';
-import { removalApproved, run } from '../../../support/plans/removal-in-flight.ts';
 import { brick, bricksOn, planFor, third, withDeadDisk } from '../../../support/plans/replacement-cases.ts';
-import { stateOf } from '../../../support/plans/simulated-pool.ts';
-import { taskOn } from '../../../support/reports/section-changes.ts';
 
 const record = proposePlan(planFor(withDeadDisk, third));
 const of = {
@@ -25,7 +22,6 @@ const of = {
   volume: 'vol1',
   volumeId: viewCluster(buildState(withDeadDisk), morning).volumes[0]!.volume.id,
 };
-const leaving = brick('gluster2');
 
 /** A plan of one step that was ordered 100 s ago. */
 function under(step: object, more: Partial<StepProgress> = {}): PlanRecord {
@@ -58,39 +54,6 @@ const moving: ClusterSpec = {
   },
 };
 
-test('a removal is as far as what is left on its bricks says', () => {
-  const job = progress({ kind: 'remove-brick-start', bricks: [leaving], brickCountBefore: 2 }, moving);
-  expect(job).toMatchObject({
-    files: 6,
-    bytes: 10 * GiB,
-    share: 0.25,
-    isEstimated: false,
-    timeLeftMs: 300_000,
-    startedAt: morning - 100_000,
-  });
-  expect(job?.bytesPerSecond).toBe(Math.round((10 * GiB) / 100));
-});
-
-test.each([{ isProcessIdle: true }, { isProcessGone: true }, { isProcessLooping: true }])(
-  'a removal with %j has no time left',
-  (task) => {
-    const step = { kind: 'remove-brick-start', bricks: [leaving], brickCountBefore: 2, taskIdBefore: null };
-    expect(progress(step, moving)).toMatchObject({ share: 0.25, timeLeftMs: 300_000 });
-    expect(progress(step, moving, { change: taskOn('gluster2', task) })).toMatchObject({
-      share: 0.25,
-      timeLeftMs: null,
-    });
-  },
-);
-
-test('a removal advances while the counters of glusterd stand still', () => {
-  const pool = removalApproved();
-  run(pool, 1, 99_000);
-  for (const disks of Object.values(pool.cluster.servers)) disks.b2 = { freePercent: 85 };
-  const job = progressOf(run(pool, 1), viewCluster(stateOf(pool), pool.now));
-  expect(job).toMatchObject({ files: null, bytes: 5 * GiB, share: 0.25, timeLeftMs: 300_000 });
-});
-
 /** gluster1 has moved 6 files with 10 GiB for the step at `index`. */
 function withMove(index: number) {
   const { server, ...volume } = of;
@@ -101,6 +64,20 @@ function withMove(index: number) {
 
 test('a rebalance has moved what its agent reports', () => {
   expect(progressOf(under({ kind: 'rebalance' }), withMove(0))).toMatchObject({ files: 6, bytes: 10 * GiB });
+});
+
+test('the move that empties a subvolume is as far as what is left there says', () => {
+  const job = progressOf(
+    under({ kind: 'rebalance', path: '/bricks/b1/vol1-1', isEmptying: true }),
+    withMove(0),
+  );
+  expect(job).toMatchObject({
+    share: 0.25,
+    isEstimated: false,
+    timeLeftMs: 300_000,
+    startedAt: morning - 100_000,
+  });
+  expect(job?.bytesPerSecond).toBe(Math.round((10 * GiB) / 100));
 });
 
 test('the counters of another move or of a task are no progress', () => {

@@ -132,7 +132,7 @@ describe('what was just begun', () => {
     const { length } = pool.orders;
     const away = { silentMs: { gluster2: 100_000 } };
     expect(run(pool, 29, 60_000, away).status).toBe('stopping');
-    expect(run(pool, 3, 60_000, away)).toMatchObject({
+    expect(run(pool, 4, 60_000, away)).toMatchObject({
       status: 'failed',
       message: expect.stringMatching(/^cancelled by ann; it could not be stopped: given up after 30 min/),
     });

@@ -41,7 +41,7 @@ test('changes and outages wait until the agent has stopped', () => {
 });
 
 test.for([
-  ['of 0.3.0 has given new bricks their layout', {}, false],
+  ['of 0.3.0 has given new bricks their layout', { kind: 'former-rebalance' }, false],
   ['of one brick has not', { path: '/bricks/b1/vol1-1' }, true],
 ] as const)('a stored rebalance %s', ([, more, isLacking]) => {
   const pool = moving();

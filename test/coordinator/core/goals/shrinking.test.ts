@@ -2,10 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { cancelPlan } from '../../../../coordinator/core/execution/cancel-plan.ts';
-import { progressOf } from '../../../../coordinator/core/execution/job-progress.ts';
-import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
-import { GiB, onServer } from '../../../support/clusters/cluster-builder.ts';
+import { onServer } from '../../../support/clusters/cluster-builder.ts';
 import { recordOf } from '../../../support/plans/plan-in-flight.ts';
 import {
   cancel,
@@ -90,20 +88,12 @@ describe('a plan', () => {
     changeMoves(pool.cluster, { status: 'stopped' });
     const leaving = pool.cluster.volumes.vol1!.leaving!;
     leaving.push('gluster1:b1/vol1-1');
-    expect(run(pool, 10).steps[1]?.message).toMatch(
+    expect(run(pool, 10, 60_000).steps[1]?.message).toMatch(
       /^waiting: the removal of gluster1:\S+vol1-1 was started/,
     );
     leaving.pop();
     run(pool, 2);
     expect(ordered(pool)).toEqual(['remove-brick-start', 'rebalance', 'rebalance']);
-  });
-
-  test('shows the share that has moved', () => {
-    const pool = removalApproved();
-    run(pool, 2);
-    changeMoves(pool.cluster, { files: 3, bytes: 5 * GiB });
-    const job = progressOf(recordOf(pool), viewCluster(stateOf(pool), pool.now));
-    expect(job).toMatchObject({ kind: 'rebalance', files: 3, share: 0.2, isEstimated: false });
   });
 
   /** Each move takes 100 bytes, and the first `count` searches find a file. */

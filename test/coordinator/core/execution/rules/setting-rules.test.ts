@@ -89,8 +89,8 @@ describe('a shrink', () => {
   }
 
   test('sets it before its removal begins', () => {
-    expect(kindsOf(shrunk('aggressive')).slice(1, 3)).toEqual(['set-throttle', 'remove-brick-start']);
-    expect(kindsOf(shrunk(null))[1]).toBe('remove-brick-start');
+    expect(kindsOf(shrunk('aggressive')).slice(0, 2)).toEqual(['set-throttle', 'remove-brick-start']);
+    expect(kindsOf(shrunk(null))[0]).toBe('remove-brick-start');
   });
 
   const judge = (plan: Plan, throttle: Throttle): string[] => {
@@ -101,7 +101,7 @@ describe('a shrink', () => {
     );
   };
   const lazy = shrunk('lazy');
-  const [, throttle] = lazy.steps as [unknown, StepOf<'set-throttle'>];
+  const throttle = lazy.steps[0] as StepOf<'set-throttle'>;
 
   test.each<[string, Plan, Throttle, RegExp | null]>([
     ['nothing in what was written', lazy, 'lazy', null],
@@ -115,13 +115,13 @@ describe('a shrink', () => {
     ['none where the policy says one', shrunk(null), 'lazy', /throttle lazy, but the plan uses none/],
     [
       'one that comes too late',
-      { ...lazy, steps: [...lazy.steps.toSpliced(1, 1), throttle] },
+      { ...lazy, steps: [...lazy.steps.slice(1), throttle] },
       'lazy',
       /a throttle is set, and no file is moved right after it/,
     ],
     [
       'one for another volume',
-      { ...lazy, steps: lazy.steps.with(1, { ...throttle, volume: 'vol2' as VolumeName }) },
+      { ...lazy, steps: lazy.steps.with(0, { ...throttle, volume: 'vol2' as VolumeName }) },
       'lazy',
       /not in the goal/,
     ],
