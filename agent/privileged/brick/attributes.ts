@@ -16,6 +16,8 @@ export const attribute = {
   gfidCreate: 'glusterfs.gfid.newfile',
   /** A mount hides the gfid, and shows it under this name, which it does not list. */
   gfidOnMount: 'glusterfs.gfid',
+  /** A mount of a brick shows all paths of a file, with colons between them. */
+  paths: 'glusterfs.gfidtopath',
   volumeId: 'trusted.glusterfs.volume-id',
   times: 'trusted.glusterfs.mdata',
   /** The subvolume that has the file, or to which it is being moved. */

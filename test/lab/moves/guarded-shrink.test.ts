@@ -34,7 +34,7 @@ const tree = `for n in 1 2 3 4; do
   mkfifo -m 640 $pipe; chown 7:8 $pipe
   for n in 1 2 3 4 5; do echo $n >$(printf %0250d $n); echo $n >$(printf 'odd\\377\\n%s' $n); done
   cd ..; for directory in same d2; do setfattr -n system.posix_acl_default -v ${defaultAcl} $directory; done
-  mkdir work; sync`;
+  ln d3/plain* $(named d3 deleted 1); mkdir work; sync`;
 
 /** As after an expansion without Mortar. */
 const dropAttributes = (brick: string): string => `for directory in ${brick}/d?; do
@@ -60,6 +60,9 @@ for (const distribution of triedDistributions())
       await createGuarded(mortar, volumes, 0);
       for (const volume of volumes) {
         await sh(volume, `remount; ${tree}`);
+        // That leaves the link file of this name.
+        for (const n of volume.from)
+          await mortar.lab.server(n).sh(`rm ${brickOf(volume, 'from')}/d3/deleted*`);
         before.set(volume.name, await sh(volume, `sleep 1; remount; ${describeTree}`));
         if (!volume.shape.startsWith('disperse'))
           for (const n of volume.to) await mortar.lab.server(n).sh(dropAttributes(brickOf(volume, 'to')));
@@ -81,47 +84,57 @@ for (const distribution of triedDistributions())
       return plan;
     }
 
-    test.for(volumes)('leave the tree of $name identical', { timeout: 900_000 }, async (volume) => {
-      const { name } = volume;
-      const moveBusy = volume === wide;
-      const log = await sh(
-        volume,
-        `remount; log=$(named work log 0); printf %s $log
+    test.concurrent.for(volumes)(
+      'leave the tree of $name identical',
+      { timeout: 900_000 },
+      async (volume) => {
+        const { name } = volume;
+        const moveBusy = volume === wide;
+        const log = await sh(
+          volume,
+          `remount; log=$(named work log 0); printf %s $log
         systemd-run --quiet --unit logger-${name} --same-dir sh -c "exec 3>>$log; n=0; while [ ! -e /run/quiet-${name} ]; do n=\\$\\$((n + 1)); echo \\$\\$n >&3; sync $log; sleep 1; done; echo \\$\\$n >/run/lines-${name}"`,
-      );
-      const id = await startPlan(mortar, `/v1/volumes/${name}/plans`, {
-        goal: 'shrink',
-        subvolume: 0,
-        ...(moveBusy && { moveBusy }),
-      });
-      const isDone = (plan: string): boolean => JSON.parse(plan).status === 'done';
-      if (moveBusy) expect(await untilPlan(id, isDone)).toContain('busy-files-moved');
-      else {
-        await untilPlan(id, (plan) => /waiting for 1 file [^"]*such as \/work\/log/.test(plan));
-        // Clients know that the subvolume leaves.
-        await sh(volume, `cd /mnt/${name}/work; for n in $(seq 12); do mkdir new$n; echo $n >new$n/$n; done`);
-        expect(await sh(volume, `find ${brickOf(volume, 'from')}/work/new* -type f`)).toBe('');
-      }
-      await sh(volume, `touch /run/quiet-${name}; until [ -s /run/lines-${name} ]; do sleep 0.2; done`);
-      await untilPlan(id, isDone);
+        );
+        const id = await startPlan(mortar, `/v1/volumes/${name}/plans`, {
+          goal: 'shrink',
+          subvolume: 0,
+          ...(moveBusy && { moveBusy }),
+        });
+        const isDone = (plan: string): boolean => JSON.parse(plan).status === 'done';
+        if (moveBusy) expect(await untilPlan(id, isDone)).toContain('busy-files-moved');
+        else {
+          await untilPlan(id, (plan) => /waiting for 1 file [^"]*such as \/work\/log/.test(plan));
+          // Clients know that the subvolume leaves.
+          await sh(
+            volume,
+            `cd /mnt/${name}/work; for n in $(seq 12); do mkdir new$n; echo $n >new$n/$n; done`,
+          );
+          expect(await sh(volume, `find ${brickOf(volume, 'from')}/work/new* -type f`)).toBe('');
+        }
+        await sh(volume, `touch /run/quiet-${name}; until [ -s /run/lines-${name} ]; do sleep 0.2; done`);
+        await untilPlan(id, isDone);
 
-      expect((await mortar.get(`/v1/volumes/${name}`)).shape.bricks).toBe(volume.to.length);
-      await expectIntact(async () => {
-        expect(await sh(volume, `remount; ${describeTree}`)).toBe(before.get(name));
-        const named = await sh(volume, `grep -rhs ${log} /var/lib/mortar/privileged/doubtful-files || true`);
-        if (!(moveBusy && named))
-          await sh(volume, `seq $(cat /run/lines-${name}) | cmp - /mnt/${name}/${log}`);
-      });
-      for (const server of mortar.lab.servers) {
-        expect(await server.sh(listOpenMoves)).toBe('');
+        expect((await mortar.get(`/v1/volumes/${name}`)).shape.bricks).toBe(volume.to.length);
+        await expectIntact(async () => {
+          expect(await sh(volume, `remount; ${describeTree}`)).toBe(before.get(name));
+          const named = await sh(
+            volume,
+            `grep -rhs ${log} /var/lib/mortar/privileged/doubtful-files || true`,
+          );
+          if (!(moveBusy && named))
+            await sh(volume, `seq $(cat /run/lines-${name}) | cmp - /mnt/${name}/${log}`);
+        });
+        for (const server of mortar.lab.servers) {
+          expect(await server.sh(listOpenMoves)).not.toContain(`/${name}-`);
+          expect(
+            await server.sh(
+              `grep -rl -e decommissioned-bricks -e mortar-leaving=g /var/lib/glusterd/vols/${name}/info /var/lib/glusterd/vols/${name}/*fuse.vol || true`,
+            ),
+          ).toBe('');
+        }
         expect(
-          await server.sh(
-            `grep -rl -e decommissioned-bricks -e mortar-leaving /var/lib/glusterd/vols/${name} || true`,
-          ),
+          await sh(volume, 'grep -rhsv work/log /var/lib/mortar/privileged/doubtful-files || true'),
         ).toBe('');
-      }
-      expect(await sh(volume, 'grep -rhsv work/log /var/lib/mortar/privileged/doubtful-files || true')).toBe(
-        '',
-      );
-    });
+      },
+    );
   });

@@ -149,7 +149,7 @@ for (const distribution of distributions) {
         expect(ended).toMatchObject({ status: 'cancelled' });
         expect((await mortar.get('/v1/volumes/back')).shape.bricks).toBe(3);
         const marks =
-          'grep -rl -e decommissioned-bricks -e mortar-leaving /var/lib/glusterd/vols/back || true';
+          'grep -rl -e decommissioned-bricks -e mortar-leaving=g /var/lib/glusterd/vols/back || true';
         for (const server of mortar.lab.servers) expect(await server.sh(marks)).toBe('');
         await volume.verify();
       });

@@ -12,7 +12,7 @@ export interface Emptier extends Mover {
 }
 
 const restMs = coldMs / 4;
-/** Rounds in a row in which nothing has moved, and a file has stayed for a lasting reason. */
+/** Since the last move: rounds in which a file has stayed for a lasting reason. */
 const mostVainRounds = 3;
 
 /** Returns the files that cannot move; nothing if the brick is empty. */
@@ -27,7 +27,8 @@ export async function emptyBrick(emptier: Emptier): Promise<string> {
     const reasons = Object.keys(stays) as Stay[];
     if (files === 0 && reasons.length === 0) return emptier.handOver('metadata').then(() => '');
     const staying = describeStays(stays).join('; ');
-    vainRounds = files > 0 || reasons.every(isPassing) ? 0 : vainRounds + 1;
+    // After a vain attempt, a file looks changed for a while.
+    vainRounds = files > 0 ? 0 : vainRounds + Number(!reasons.every(isPassing));
     if (vainRounds === mostVainRounds) return staying;
     await emptier.say(staying && `waiting for ${staying}`);
     if (files === 0) await emptier.pause(restMs);

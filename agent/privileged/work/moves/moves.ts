@@ -119,7 +119,7 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
         ...mover,
         takesBusy: move.takesBusy === true,
         handOver: (what) => tools.runTask('hand-over', { ...task, what }, { timeoutMs: 7 * dayMs, unit }),
-        say: (message) => jobs.setResult(brick, say(message)),
+        say: (message) => jobs.setResult(brick, { ...say(message), failures: 0 }),
       });
       return { ...say(left), status: left === '' ? 'done' : 'failed' };
     } finally {

@@ -2,10 +2,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { MortarError } from '../../../../../shared/lib/errors.ts';
 import { mapAtMost } from '../../../../../shared/runtime/map-at-most.ts';
-import { attribute, clientAttributes, isOfDirectoryCopy, layoutShareIn } from '../../../brick/attributes.ts';
-import { isDirectory, pathOf, textOf } from '../../../brick/entry.ts';
+import { attribute, isOfDirectoryCopy, layoutShareIn } from '../../../brick/attributes.ts';
+import { isDirectory, textOf } from '../../../brick/entry.ts';
 import { attributeOf, setModifiedAt } from '../../../brick/system-calls.ts';
-import { openTree } from '../../../brick/tree.ts';
+import { openTree, pathOfDirectory } from '../../../brick/tree.ts';
 import { type Metadata, writeMetadata } from '../../../brick/write-entry.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
 import { directoriesPerBatch, fixDirectories } from '../../../mount/fix-directories.ts';
@@ -17,6 +17,7 @@ export interface HandOver extends MoveTask {
 }
 
 const directoriesAtOnce = 8;
+const ofEachCopy: readonly string[] = [attribute.times, attribute.layoutMark];
 const acls = [attribute.accessAcl, attribute.defaultAcl];
 
 export function handOver(task: HandOver): Promise<null> {
@@ -34,8 +35,8 @@ export function handOver(task: HandOver): Promise<null> {
         await fixDirectories(await work.rootOf(withoutOwn), gfids);
       return null;
     }
-    for (const paths of batchesOf(directories.map((entry) => textOf(pathOf(entry)))))
-      await mapAtMost(directoriesAtOnce, paths, (path) => copyMetadata(path, work));
+    for (const gfids of batchesOf(directories.map(({ gfid }) => gfid ?? '')))
+      await mapAtMost(directoriesAtOnce, gfids, (gfid) => copyMetadata(gfid, work));
     await syncBricks(staying(work).flatMap(work.bricksOf), work);
     return null;
   });
@@ -52,7 +53,9 @@ function staying({ graph, own }: MoveWork): string[] {
 }
 
 function metadataOf({ stats, attributes }: Copy): Metadata {
-  const shared = Object.entries(clientAttributes(attributes)).filter(([name]) => isOfDirectoryCopy(name));
+  const shared = Object.entries(attributes).filter(
+    ([name]) => isOfDirectoryCopy(name) && !ofEachCopy.includes(name),
+  );
   const [uid, gid, mode] = [Number(stats.uid), Number(stats.gid), Number(stats.mode & 0o7777n)];
   return { uid, gid, mode, attributes: Object.fromEntries(shared) };
 }
@@ -61,7 +64,18 @@ function metadataOf({ stats, attributes }: Copy): Metadata {
  * The marked copy of a directory has its true permissions and attributes. Any other one only adds the attributes that clients see and
  * others lack. Clients also see the latest time of all copies.
  */
-async function copyMetadata(path: string, work: MoveWork): Promise<void> {
+async function copyMetadata(gfid: string, work: MoveWork): Promise<void> {
+  const pathNow = (): string | null => pathOfDirectory(work.brick, gfid);
+  const letters = pathNow();
+  if (letters === null) return;
+  const isRepeated = await copyAt(textOf(letters), work).catch((error: unknown) =>
+    pathNow() === letters ? Promise.reject(error) : true,
+  );
+  if (isRepeated || pathNow() !== letters) await copyMetadata(gfid, work);
+}
+
+/** Returns whether a client has changed the directory meanwhile, which the copying may have undone. */
+async function copyAt(path: string, work: MoveWork): Promise<boolean> {
   const readOwn = () =>
     withOwn(atPath(path), work, (copy) => ({
       ...metadataOf(copy),
@@ -75,7 +89,7 @@ async function copyMetadata(path: string, work: MoveWork): Promise<void> {
       ([name, hex]) => own?.isTrue || attributeOf(descriptor, name) === hex,
     ),
   }));
-  if (own === null || seen === null) return;
+  if (own === null || seen === null) return false;
   const attributes = Object.fromEntries(seen.attributes);
   const times: (bigint | null)[] = [];
   for (const subvolume of staying(work))
@@ -92,13 +106,12 @@ async function copyMetadata(path: string, work: MoveWork): Promise<void> {
       }),
     );
   const after = await readOwn();
-  if (after === null) return;
+  if (after === null) return false;
   if (times.includes(null))
     throw new MortarError('conflict', `/${path} is missing on a subvolume that stays`);
   if (times.every((time) => time !== null && time < seen.mtimeNs))
     await withMounted(staying(work)[0] ?? '', { path }, work, ({ descriptor }) =>
       setModifiedAt(descriptor, seen.mtimeNs),
     );
-  // A client has changed it meanwhile, which the copying may have undone.
-  if (!isDeepStrictEqual(after, own)) await copyMetadata(path, work);
+  return !isDeepStrictEqual(after, own);
 }

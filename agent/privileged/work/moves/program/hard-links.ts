@@ -1,13 +1,33 @@
 // The names of a moving file. GlusterFS moves a file with hard links once it has as many names on the destination as on the source, and
 // the source points there. So the source gets the pin too.
+import { fstatSync } from 'node:fs';
 import { link, rm } from 'node:fs/promises';
-import { attribute } from '../../../brick/attributes.ts';
-import { placeOf, withPlace } from '../../../brick/entries/open-entry.ts';
-import { setAttribute } from '../../../brick/system-calls.ts';
-import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
+import { posix } from 'node:path';
+import { pathText } from '../../../../../shared/lib/path-text.ts';
+import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
+import { attribute, gfidIn } from '../../../brick/attributes.ts';
+import { isSameInode, placeOf, withEntry, withPlace } from '../../../brick/entries/open-entry.ts';
+import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
+import { atPath, type Copy, hasGfid, withMounted, withOwn } from '../../copies/executor/copy.ts';
 import { changeCopies, onEach } from './move-copies.ts';
 import type { MoveWork } from './move-mounts.ts';
 import { type MoveRecord, type Name, namesIn, placeIn } from './move-record.ts';
+
+/** The names at `paths` of the local brick. Null unless they are exactly those of `source`, which are its links without the handle. */
+export async function namesAt(
+  paths: readonly string[],
+  source: Copy,
+  work: MoveWork,
+): Promise<Name[] | null> {
+  const names: Name[] = [];
+  for (const path of paths) {
+    const parent = await withOwn(atPath(posix.dirname(path)), work, ({ attributes }) => gfidIn(attributes));
+    const isIt = await withEntry(work.brick, path, async ({ stats }) => isSameInode(stats, source.stats));
+    if (parent === null || !isIt) return null;
+    names.push({ parent, name: posix.basename(path) });
+  }
+  return fstatSync(source.descriptor).nlink <= names.length + 1 ? names : null;
+}
 
 export function pinOf({ parent, pin }: MoveRecord): Name {
   return { parent, name: pin };
@@ -29,16 +49,48 @@ export function holdersOf(
   return onEach(subvolume, { path: placeIn(name) }, work, (copy) => hasGfid(copy, gfid));
 }
 
-/** Removes each name from the bricks of the subvolume on which it belongs to the moving file. */
+/** Removes each name or path from the bricks of the subvolume on which it belongs to the moving file. Returns whether each was there. */
 export async function removeNames(
   subvolume: string,
-  names: readonly Name[],
+  names: readonly (Name | string)[],
   { gfid }: MoveRecord,
   work: MoveWork,
-): Promise<void> {
+): Promise<boolean> {
   const isIt = (copy: Copy): boolean => hasGfid(copy, gfid);
-  const remove = (copy: Copy): unknown => isIt(copy) && rm(placeOf(copy), { force: true });
-  for (const name of names) await changeCopies(subvolume, { path: placeIn(name) }, work, isIt, remove);
+  const removed = new Set<Name | string>();
+  for (const name of names)
+    await changeCopies(
+      subvolume,
+      { path: typeof name === 'string' ? name : placeIn(name) },
+      work,
+      isIt,
+      async (copy) => {
+        if (!isIt(copy)) return;
+        await rm(placeOf(copy), { force: true });
+        removed.add(name);
+      },
+    );
+  return removed.size === names.length;
+}
+
+/** GlusterFS leaves the link files of some names that were deleted. The move would bring these names back. */
+export async function removeStaleNames(record: MoveRecord, path: string, work: MoveWork): Promise<void> {
+  const { destination, gfid } = record;
+  const lists = await onEach(destination, { gfid }, work, ({ status, descriptor }) =>
+    status.links > 1 ? tryOrNull(() => attributeOf(descriptor, attribute.paths)) : null,
+  );
+  const paths = lists.flatMap((hex) =>
+    `:${pathText(Buffer.from(hex ?? '', 'hex'))}`
+      .replace(/\\000$/, '')
+      .split(':/')
+      .slice(1),
+  );
+  await removeNames(
+    destination,
+    [...new Set(paths)].filter((each) => each !== path),
+    record,
+    work,
+  );
 }
 
 /** Gives the copy on the destination its other names. Returns false if one of them belongs to another file there. */

@@ -13,7 +13,7 @@ import {
   isPending,
   markAttributes,
 } from '../../../brick/attributes.ts';
-import { isSameInode, withEntry } from '../../../brick/entries/open-entry.ts';
+import { withEntry } from '../../../brick/entries/open-entry.ts';
 import { lettersOfText } from '../../../brick/entry.ts';
 import { attributeOf } from '../../../brick/system-calls.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
@@ -26,7 +26,6 @@ import type { Candidate } from './find-movable.ts';
 import { describeShortfall, fits, type Need, needOf, type Room, withFiles } from './judge-room.ts';
 import { moveFile } from './move-file.ts';
 import { type MoveTask, type MoveWork, withDestination, withMoveWork } from './move-mounts.ts';
-import type { Name } from './move-record.ts';
 import { readRooms } from './read-rooms.ts';
 import { settleLeft } from './settle-move.ts';
 
@@ -135,13 +134,10 @@ async function tryFile(
   if (isHalfMoved(source)) return 'marked';
   if (!fits(bytes, roomOf(work.own.subvolume, rooms), roomOf(destination, rooms), batch)) return 'large';
   if (!work.isForced && (await isOpen(source))) return 'open';
-  const [name, ...others] = await namesAt([path, ...links], source, work);
-  if (name === undefined || others.length !== links.length) return 'touched';
-  if (status.links > links.length + 2) return 'linked';
   await Promise.all(
     [destination, work.own.subvolume].flatMap(work.bricksOf).map(({ client }) => work.rootOf(client)),
   );
-  const move = { id: batch.id, source, names: [name, ...others] as const, destination, isStopped };
+  const move = { id: batch.id, source, links, destination, isStopped };
   const result = await withLock(destination, isStopped, work, () => moveFile(move, work));
   if (result !== 'moved') return result;
   rooms.set(work.own.subvolume, withFiles(roomOf(work.own.subvolume, rooms), -1, bytes));
@@ -164,17 +160,6 @@ async function withLock<T>(
     await sleep(1_000);
   }
   return null;
-}
-
-/** Of those `paths` that lead to `source`. */
-async function namesAt(paths: readonly string[], source: Copy, work: MoveWork): Promise<Name[]> {
-  const names: Name[] = [];
-  for (const path of paths) {
-    const parent = await withOwn(atPath(posix.dirname(path)), work, ({ attributes }) => gfidIn(attributes));
-    const isIt = await withEntry(work.brick, path, async ({ stats }) => isSameInode(stats, source.stats));
-    if (parent !== null && isIt) names.push({ parent, name: posix.basename(path) });
-  }
-  return names;
 }
 
 /** That which the layout selects. Null if the directory is gone. */

@@ -1,5 +1,6 @@
 // Moves one file of the local brick to the subvolume that its name selects. The caller has the lock of that destination.
 import { randomUUID } from 'node:crypto';
+import { fstatSync } from 'node:fs';
 import { chmod, chown, open } from 'node:fs/promises';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
@@ -12,27 +13,36 @@ import { attributeOf, removeAttribute, setAttribute } from '../../../brick/syste
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import type { Stay } from '../stays.ts';
 import { closedAcl, readContent } from './file-state.ts';
-import { addName, addOtherNames, pinOf, prepareSource, removeNames } from './hard-links.ts';
+import {
+  addName,
+  addOtherNames,
+  namesAt,
+  pinOf,
+  prepareSource,
+  removeNames,
+  removeStaleNames,
+} from './hard-links.ts';
 import { judgeWatch } from './judge-watch.ts';
 import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
-import { type MoveRecord, type Name, placeIn, writeRecord } from './move-record.ts';
+import { type MoveRecord, noteMove, placeIn, writeRecord } from './move-record.ts';
 import { moveSpecial } from './move-special.ts';
-import { noteMove, settleMove } from './settle-move.ts';
+import { settleMove } from './settle-move.ts';
 import { type Migration, takeSample, watchMove } from './watch-move.ts';
 
 export interface FileMove {
   readonly id: string;
   readonly source: Copy;
-  /** First that of `source`, then its hard links. */
-  readonly names: readonly [Name, ...Name[]];
+  /** The paths of its hard links. */
+  readonly links: readonly string[];
   readonly destination: string;
   isStopped(): boolean;
 }
 
 export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' | Stay> {
   const { id, source, destination, isStopped } = move;
-  const [name, ...others] = move.names;
   const first = takeSample(source.descriptor);
+  const [name, ...others] = (await namesAt([source.path, ...move.links], source, work)) ?? [];
+  if (name === undefined) return 'touched';
   const { onDisk: _, ...state } = first;
   const recordOf = (content: string): MoveRecord => ({
     ...{ move: id, gfid: gfidIn(source.attributes) ?? '', ...name, others },
@@ -72,7 +82,11 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
       ...migration,
       mend: (home: string) => mend(record, { ...migration, source }, home, work),
     };
-    if (await settleMove(record, work, witness)) return 'moved';
+    if (await settleMove(record, work, witness)) {
+      // The old copy has a name that the record lacks.
+      if (fstatSync(source.descriptor).nlink > 1) await noteMove(record, 'touched', work);
+      return 'moved';
+    }
     return migration.isTouched ? 'touched' : migration.isRefused ? 'open' : 'failed';
   });
   return result ?? 'touched';
@@ -85,6 +99,7 @@ async function prepareLinkFile(record: MoveRecord, source: Copy, work: MoveWork)
   const bricks = work.bricksOf(record.destination);
   if (!(await Promise.all(bricks.map(({ client }) => withMounted(client, place, work, isIt)))).every(Boolean))
     return false;
+  await removeStaleNames(record, source.path, work);
   const acl = source.attributes[attribute.accessAcl];
   const isPrepared = await withMounted(record.destination, place, work, (copy) => {
     if (!isIt(copy)) return false;

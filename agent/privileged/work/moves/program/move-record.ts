@@ -11,6 +11,7 @@ import { type OpenEntry, withExisting } from '../../../brick/entries/open-entry.
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import type { GraphBrick } from '../../../gluster/parse-client-graph.ts';
 import { stampGfid } from '../../crash/stamp.ts';
+import { noteDoubt } from '../doubtful-files.ts';
 import { hasOpenMove, stampModes } from '../stamp-modes.ts';
 import type { MoveWork } from './move-mounts.ts';
 
@@ -101,4 +102,12 @@ export async function dropRecord({ destination, pin }: MoveRecord, work: MoveWor
     });
   };
   await Promise.all(work.bricksOf(destination).map(drop));
+}
+
+export function noteMove(
+  { gfid, move, path }: MoveRecord,
+  doubt: DoubtfulFile['doubt'],
+  work: MoveWork,
+): Promise<void> {
+  return noteDoubt(gfid, { volumeId: work.volumeId, move, path, doubt, at: Date.now() }, work);
 }

@@ -9,10 +9,13 @@ import { setAttribute, setModifiedAt } from '../../../brick/system-calls.ts';
 import { writeMetadata } from '../../../brick/write-entry.ts';
 import { type Copy, withMounted } from '../../copies/executor/copy.ts';
 import type { Stay } from '../stays.ts';
+import { readState } from './file-state.ts';
 import { addOtherNames, holdersOf, removeNames } from './hard-links.ts';
+import { isLive } from './judge-copies.ts';
 import { judgeWatch, type Sample } from './judge-watch.ts';
+import { statesOn } from './move-copies.ts';
 import { type MoveWork, syncBricks } from './move-mounts.ts';
-import { dropRecord, type MoveRecord, type Name, namesIn, placeIn } from './move-record.ts';
+import { dropRecord, type MoveRecord, type Name, namesIn, noteMove, placeIn } from './move-record.ts';
 import { takeSample } from './watch-move.ts';
 
 /** The record is written, and `first` is the sample from before that. */
@@ -28,7 +31,9 @@ export async function moveSpecial(
   await syncBricks(work.bricksOf(record.destination), work);
   const { isTouched } = judgeWatch([first, takeSample(source.descriptor)]);
   const loser = isWhole && !isTouched ? record.source : record.destination;
-  await removeNames(loser, names, record, work);
+  const hadAll = await removeNames(loser, names, record, work);
+  if (loser === record.source && (!hadAll || readState(source.descriptor).ctime !== first.ctime))
+    await noteMove(record, 'touched', work);
   await syncBricks(work.bricksOf(loser), work);
   await dropRecord(record, work);
   return isTouched ? 'touched' : isWhole ? 'moved' : 'failed';
@@ -39,6 +44,11 @@ export async function settleSpecial(record: MoveRecord, work: MoveWork): Promise
   const { source, destination } = record;
   const isOn = async (subvolume: string, name: Name = record): Promise<boolean> =>
     (await holdersOf(subvolume, name, record, work)).every(Boolean);
+  const isChanged = (await statesOn(destination, record.gfid, work)).some(
+    (copy) => isLive(copy) && copy.ctime > record.state.ctime,
+  );
+  if (isChanged || (await holdersOf(destination, record, record, work)).includes(false))
+    await noteMove(record, 'touched', work);
   const [keeper, loser] = (await isOn(source)) ? [source, destination] : [destination, source];
   for (const name of namesIn(record))
     if (await isOn(keeper, name)) await removeNames(loser, [name], record, work);

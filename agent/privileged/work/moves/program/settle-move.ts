@@ -1,11 +1,9 @@
 // Ends a move that has a record: after its call, after a kill, or after a power cut. It may be killed at any line and run again.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
-import type { DoubtfulFile } from '../../../../../shared/model/report/moves.ts';
 import { attribute } from '../../../brick/attributes.ts';
 import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
 import { withMounted } from '../../copies/executor/copy.ts';
-import { noteDoubt } from '../doubtful-files.ts';
 import { copyBeside, promoteCopy, undoMove } from './end-move.ts';
 import { type FileState, lacksData, readContent } from './file-state.ts';
 import { holdersOf, pinOf, removeNames, restoreNames } from './hard-links.ts';
@@ -19,7 +17,7 @@ import {
   withDestination,
   withMoveWork,
 } from './move-mounts.ts';
-import { dropRecord, type MoveRecord, namesIn, placeIn, readRecord } from './move-record.ts';
+import { dropRecord, type MoveRecord, namesIn, noteMove, placeIn, readRecord } from './move-record.ts';
 import { settleSpecial } from './move-special.ts';
 
 /** What the watcher of the move knows. */
@@ -45,14 +43,6 @@ export function settleMoves(task: MoveTask): Promise<unknown> {
       throw new MortarError('command-failed', `/${record.path}: ${describeError(firstError(error))}`);
     });
   });
-}
-
-export function noteMove(
-  { gfid, move, path }: MoveRecord,
-  doubt: DoubtfulFile['doubt'],
-  work: MoveWork,
-): Promise<void> {
-  return noteDoubt(gfid, { volumeId: work.volumeId, move, path, doubt, at: Date.now() }, work);
 }
 
 /** Settles what earlier tasks have left on a destination, whose lock the caller has. */

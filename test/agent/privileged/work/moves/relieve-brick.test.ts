@@ -133,7 +133,7 @@ test('an accepted busy file is first tried with all guards', async () => {
 });
 
 test('a shrink gives up on a file that cannot move', async () => {
-  const { events, left } = await empty(['failed', 'failed', 'failed', 'moved']);
+  const { events, left } = await empty(['failed', 'recent', 'failed', 'recent', 'failed', 'moved']);
   expect(left).toBe('1 file (1 KiB, such as /log): GlusterFS has not moved them');
   expect(events).not.toContain('metadata');
 });
