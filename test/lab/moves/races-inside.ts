@@ -165,8 +165,6 @@ for (let round = 0; races.length < Number(count); round += 1) {
     else if (damage !== null || isNamed || !hasMoved)
       throw new Error(`${path} has not moved cleanly: ${damage}`);
   }
-  // A link that has failed can leave a link file. Until a lookup deletes that, GlusterFS 11 cannot remove the directory.
-  for (const { path } of victims) fs.existsSync(`${judge}/${path}.new`);
   fs.rmSync(`${client}/${directory}`, { recursive: true, force: true });
 }
 process.stdout.write(JSON.stringify(races), () => process.exit());

@@ -5,8 +5,10 @@ import { link, rm } from 'node:fs/promises';
 import { posix } from 'node:path';
 import { pathText } from '../../../../../shared/lib/path-text.ts';
 import { tryOrNull } from '../../../../../shared/runtime/failures.ts';
-import { attribute, gfidIn } from '../../../brick/attributes.ts';
+import { attribute, gfidIn, placeAttributes, placesIn } from '../../../brick/attributes.ts';
 import { isSameInode, placeOf, withEntry, withPlace } from '../../../brick/entries/open-entry.ts';
+import { textOf } from '../../../brick/entry.ts';
+import { readAttributes } from '../../../brick/read-entry.ts';
 import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
 import { atPath, type Copy, hasGfid, withMounted, withOwn } from '../../copies/executor/copy.ts';
 import { changeCopies, onEach } from './move-copies.ts';
@@ -128,4 +130,27 @@ export async function restoreNames(record: MoveRecord, work: MoveWork): Promise<
     }
   }
   return wasMissing;
+}
+
+/**
+ * A hard link that a client has made during the move can be on either side, or on both. Only `home` keeps it: with a stale link file,
+ * GlusterFS 11 cannot remove the directory. `source` is the old copy on the local brick.
+ */
+export async function settleLateNames(
+  record: MoveRecord,
+  source: Copy,
+  home: string,
+  work: MoveWork,
+): Promise<void> {
+  const known = [...namesIn(record), pinOf(record)].map((name) => placeIn(name));
+  const late = placesIn(readAttributes(source.descriptor, { attributes: placeAttributes }))
+    .map(({ parent, name }) => ({ parent, name: textOf(name) }))
+    .filter((name) => !known.includes(placeIn(name)));
+  const has = async (subvolume: string, name: Name, wanted: boolean | null): Promise<boolean> =>
+    (await holdersOf(subvolume, name, record, work)).every((isIt) => isIt === wanted);
+  if (home === record.source) return void (await removeNames(record.destination, late, record, work));
+  for (const name of late)
+    if ((await has(record.source, name, true)) && (await has(home, name, null)))
+      await addName(home, pinOf(record), name, work);
+  await removeNames(record.source, late, record, work);
 }

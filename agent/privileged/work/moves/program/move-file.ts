@@ -5,10 +5,8 @@ import { chmod, chown, open } from 'node:fs/promises';
 import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { mostShownPathChars } from '../../../../../shared/model/report/moves.ts';
-import { attribute, gfidIn, isLinkFile, placeAttributes, placesIn } from '../../../brick/attributes.ts';
+import { attribute, gfidIn, isLinkFile } from '../../../brick/attributes.ts';
 import { withEntry } from '../../../brick/entries/open-entry.ts';
-import { textOf } from '../../../brick/entry.ts';
-import { readAttributes } from '../../../brick/read-entry.ts';
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
 import type { Stay } from '../stays.ts';
@@ -21,6 +19,7 @@ import {
   prepareSource,
   removeNames,
   removeStaleNames,
+  settleLateNames,
 } from './hard-links.ts';
 import { judgeWatch } from './judge-watch.ts';
 import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
@@ -149,10 +148,7 @@ async function levelHoles(record: MoveRecord, { stats, attributes }: Copy, work:
   return true;
 }
 
-/**
- * Repeats a chown or chmod that has reached the old copy, and that GlusterFS has then dropped. If the file stays, a hard link that was made
- * meanwhile also leaves its link file.
- */
+/** Repeats a link, chown or chmod that has reached the old copy, and that GlusterFS has then dropped. */
 async function mend(
   record: MoveRecord,
   { isTouched, chosenMode, last, source }: Migration & { readonly source: Copy },
@@ -161,12 +157,7 @@ async function mend(
 ): Promise<void> {
   const { gfid, state } = record;
   if (!isTouched) return;
-  if (home === record.source) {
-    const names = placesIn(readAttributes(source.descriptor, { attributes: placeAttributes }))
-      .map(({ parent, name }) => ({ parent, name: textOf(name) }))
-      .filter((name) => placeIn(name) !== placeIn(record));
-    await removeNames(record.destination, names, record, work);
-  }
+  await settleLateNames(record, source, home, work);
   await withMounted(home, { gfid }, work, async ({ stats, pinned }) => {
     const hasOldOwner = (uid: number, gid: number): boolean => uid === state.uid && gid === state.gid;
     if (hasOldOwner(Number(stats.uid), Number(stats.gid)) && !hasOldOwner(last.uid, last.gid))
