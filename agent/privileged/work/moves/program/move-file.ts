@@ -17,7 +17,6 @@ import {
   namesAt,
   pinOf,
   prepareSource,
-  removeNames,
   removeStaleNames,
   settleLateNames,
 } from './hard-links.ts';
