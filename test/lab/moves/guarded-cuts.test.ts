@@ -35,6 +35,15 @@ esac
 touch /run/halted-$name; exec sleep 600
 `;
 
+/** Ends with its server, at its first error or at a sign. It notes each line that was confirmed. */
+const appender = `at=/mnt/$1-$2; mkdir $at; glusterfs -s localhost --volfile-id=$1 $at
+for n in $(seq 999); do
+  [ ! -e /var/tmp/quiet-$2 ] && echo $n | dd of=$at/$2-log$(hostname | tr -dc 0-9) oflag=append conv=notrunc,fsync status=none || break
+  echo $n >>/var/tmp/$2-$1; sleep 1
+done
+umount -l $at`;
+const appenders = wantsAllCases() ? [1, 2] : [];
+
 interface Round {
   readonly phase: 'before' | 'during' | 'after';
   /** None stands for a kill of the mover. */
@@ -100,6 +109,7 @@ for (const distribution of triedDistributions())
       await on([1], 'fallocate -l 400M /bricks/ext4/filler');
       await createGuarded(mortar, volumes);
       await mortar.lab.server(1).writeFile('/usr/local/bin/setfattr', wrapper);
+      for (const n of appenders) await mortar.lab.server(n).writeFile('/var/tmp/appender', appender);
       await on([1], 'chmod 755 /usr/local/bin/setfattr');
     });
     afterAll(() => mortar?.stop());
@@ -110,22 +120,17 @@ for (const distribution of triedDistributions())
       await mortar.until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000);
     }
 
-    /** On two servers. Each ends with its server, at its first error or at a sign, and returns the lines that were confirmed. */
-    function startAppenders(directory: string) {
-      const start = async (volume: GuardedVolume, n: number) => {
-        const [log, at] = [`${directory}-log${n}`, `/mnt/${volume.name}-${directory}`];
-        const script = `mkdir ${at}; glusterfs -s localhost --volfile-id=${volume.name} ${at}; trap 'umount -l ${at}' EXIT
-          for n in $(seq 999); do
-            [ ! -e /var/tmp/quiet-${directory} ] && echo $n | dd of=${at}/${log} oflag=append conv=notrunc,fsync status=none || exit
-            echo $n; sleep 0.5
-          done`;
-        const { stdout } = await mortar.lab.server(n).run(['sh', '-c', script], { timeoutMs: 900_000 });
-        return { volume, log, lines: stdout };
-      };
-      const appenders = wantsAllCases()
-        ? volumes.flatMap((volume) => [1, 2].map((n) => start(volume, n)))
-        : [];
-      return Promise.all(appenders).then((all) => all.filter(({ lines }) => lines !== ''));
+    async function expectAppends(directory: string): Promise<void> {
+      await on(
+        appenders,
+        `touch /var/tmp/quiet-${directory}; while pgrep -f '^[a-z/]*sh /var/tmp/appender'; do sleep 0.3; done`,
+      );
+      for (const volume of volumes)
+        for (const n of appenders) {
+          const lines = await on([n], `cat /var/tmp/${directory}-${volume.name}`);
+          const read = `remount; head -n ${lines.split('\n').length - 1} ${directory}-log${n}`;
+          await expectIntact(async () => expect(await sh(volume, read), volume.name).toBe(lines));
+        }
     }
 
     async function interrupt({ cut, synced, client }: Round): Promise<void> {
@@ -179,7 +184,12 @@ for (const distribution of triedDistributions())
           all,
           `${syncDisks}; ! mountpoint -q /bricks/ext4 || sync -f /bricks/ext4; rm -f /run/halted-*; echo ${round.phase} >/run/phase`,
         );
-        const appended = startAppenders(directory);
+        for (const { name } of volumes)
+          await on(
+            appenders,
+            `systemd-run --quiet --collect sh /var/tmp/appender ${name} ${directory}
+            until [ -s /var/tmp/${directory}-${name} ]; do sleep 0.1; done`,
+          );
         await inAll(
           (
             volume,
@@ -211,14 +221,7 @@ for (const distribution of triedDistributions())
           240_000,
         );
 
-        await on([1, 2], `touch /var/tmp/quiet-${directory}`);
-        for (const { volume, log, lines } of await appended)
-          await expectIntact(async () =>
-            expect(
-              await sh(volume, `remount; head -n ${lines.split('\n').length - 1} ${log}`),
-              volume.name,
-            ).toBe(lines),
-          );
+        await expectAppends(directory);
 
         let keptCopies = 0;
         for (const [at, volume] of volumes.entries()) {
