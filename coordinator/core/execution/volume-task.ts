@@ -1,3 +1,4 @@
+// The fix-layout that a step has started, told apart from other tasks by its ID.
 import type { StepProgress } from '../../../shared/model/plan/plan.ts';
 import type { StepOf } from '../../../shared/model/plan/step.ts';
 import type { Volume } from '../../../shared/model/volume/volume.ts';
