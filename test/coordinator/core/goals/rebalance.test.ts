@@ -46,6 +46,7 @@ describe('a preview', () => {
       ],
       movingBytes: 40 * GiB,
       expectedMs: null,
+      assumedMs: 819_200,
     });
   });
 
