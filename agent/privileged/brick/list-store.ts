@@ -62,18 +62,6 @@ export function tooFull(): MortarError {
   return new MortarError('command-failed', 'its disk is too full for the lists');
 }
 
-/** Whether `error` is SQLITE_FULL. */
-export function isDiskFull(error: unknown): boolean {
-  return error instanceof Error && 'errcode' in error && error.errcode === 13;
-}
-
-/** For statements that cannot call `has_room()`. The database may take half of the room, because a sort needs as much again. */
-export function execWithinRoom(database: DatabaseSync, directory: string, sql: string): void {
-  const pages = Number(database.prepare('PRAGMA page_count').get()?.page_count);
-  const most = Math.min(2 ** 31, pages + Math.ceil(requireRoom(directory) / 2 / pageBytes));
-  database.exec(`PRAGMA max_page_count = ${most}; ${sql}`);
-}
-
 /** Returns a function to call for each row that is written. */
 export function watchRoom(directory: string): () => number {
   let rows = 0;

@@ -222,8 +222,8 @@ export const rebalance: Verb<'rebalance', { moves: Moves }> = {
     const { isEmptying, takesBusy } = step;
     if (isEmptying) {
       const leaving = found.volume.options[leavingOption];
-      if (leaving === undefined || markedBricks(found.volume).length === 0)
-        return refused(`no subvolume of ${volume} is leaving`);
+      if (leaving === undefined || !markedBricks(found.volume).some((brick) => brick.path === path))
+        return refused(`${path} is not leaving ${volume}`);
       // By now all servers have the filter, so this gives clients the mark.
       const marked = await applyChange(['volume', 'set', volume, leavingOption, leaving], '', edges);
       if (marked.kind !== 'applied') return marked;

@@ -18,7 +18,7 @@ const reasons = {
 
 export type Stay = keyof typeof reasons;
 
-/** Whether that reason ends by itself, or when a program ends. */
+/** Whether waiting can end that reason. */
 export function isPassing(stay: Stay): boolean {
   return ['open', 'recent', 'touched', 'healing'].includes(stay);
 }

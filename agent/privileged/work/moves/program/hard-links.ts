@@ -118,12 +118,14 @@ export async function restoreNames(record: MoveRecord, work: MoveWork): Promise<
   const { destination, gfid } = record;
   let wasMissing = false;
   for (const name of namesIn(record)) {
+    const wasThere = (await holdersOf(destination, name, record, work)).includes(true);
+    // This lookup can delete it too.
     const isIt = await withMounted(work.graph.distribute, { path: placeIn(name) }, work, (copy) =>
       hasGfid(copy, gfid),
     ).catch(() => null);
     if (isIt === false) continue;
     const holders = await holdersOf(destination, name, record, work);
-    wasMissing ||= !holders.includes(true);
+    wasMissing ||= !wasThere;
     for (const [at, { client }] of work.bricksOf(destination).entries()) {
       const hasDirectory = await withMounted(client, { gfid: name.parent }, work, () => true);
       if (holders[at] === null && hasDirectory) await addName(client, pinOf(record), name, work);
