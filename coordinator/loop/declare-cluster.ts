@@ -103,7 +103,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     };
     const shown = previewDeclared(after, now, edited && only);
     const changes = [
-      ...compareDeclarations(before, cluster, new Set(view.volumes.map(({ volume }) => volume.name))),
+      ...compareDeclarations(before, cluster, view.volumes),
       ...[...ofPolicies.changes, ...ofShares.changes, ...shutOut.changes],
     ];
     const obstacles = [
@@ -150,8 +150,12 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       if (unconfirmed !== null) return { ...preview, refusals: [{ pointer: null, sentence: unconfirmed }] };
       const now = clock.now();
       // Declaring again retries pending pieces that failed.
+      const before = live.view().declaration?.cluster;
       const isNew =
-        preview.changes.length > 0 || preview.pieces.length > 0 || live.view().declaration === null;
+        preview.changes.length > 0 ||
+        preview.pieces.length > 0 ||
+        before === undefined ||
+        compareDeclarations(before, request.cluster).length > 0;
       if (!isNew) return preview;
       const cluster = withoutShares(withoutPolicies(request.cluster));
       const { sharing } = preview;

@@ -1,10 +1,14 @@
 // cluster.toml: parses it, with the position of each error, and writes one for an existing cluster.
 import { stringify } from 'smol-toml';
+import type { TObject } from 'typebox';
 import { type PlacedProblem, valueAt } from '../lib/json-pointer.ts';
 import { isRecord } from '../lib/merge-patch.ts';
 import type { Places } from '../lib/outline.ts';
 import { declarationProblems } from '../model/declared/declaration-problems.ts';
 import { DeclaredCluster } from '../model/declared/declared-cluster.ts';
+import { DeclaredFirewall } from '../model/declared/declared-firewall.ts';
+import { DeclaredS3 } from '../model/declared/declared-gateways.ts';
+import { DeclaredShare } from '../model/declared/declared-shares.ts';
 import {
   type ConfigError,
   checkConfig,
@@ -59,7 +63,7 @@ function withoutFrame(file: ParsedFile): ParsedFile {
   return { ...file, value: value.cluster, typed: valueAt(file.typed, ['cluster']), places: inner };
 }
 
-/** Returns a cluster.toml that declares `cluster`. The `remarks` become comments at its beginning. */
+/** Returns a cluster.toml that declares `cluster`, without default values. The `remarks` become comments at its beginning. */
 export function writeClusterToml(cluster: DeclaredCluster, remarks: readonly string[]): string {
   const comments = remarks.map((remark) => `# ${remark.replace(/\p{Cc}/gu, '?')}\n`).join('');
   const tables = [
@@ -75,14 +79,22 @@ export function writeClusterToml(cluster: DeclaredCluster, remarks: readonly str
       ...(policy === undefined ? [] : [table('[volumes.policy]', policy)]),
       ...(Object.keys(options).length === 0 ? [] : [table('[volumes.options]', options)]),
     ]),
-    ...(cluster.firewall === undefined ? [] : [table('[firewall]', cluster.firewall)]),
+    ...(cluster.firewall === undefined
+      ? []
+      : [table('[firewall]', withoutDefaults(cluster.firewall, DeclaredFirewall))]),
     ...(cluster.mounts ?? []).map((mount) => table('[[mounts]]', mount)),
-    ...(cluster.shares ?? []).map((share) => table('[[shares]]', share)),
+    ...(cluster.shares ?? []).map((share) => table('[[shares]]', withoutDefaults(share, DeclaredShare))),
     ...(cluster.nfs === undefined ? [] : [table('[nfs]', cluster.nfs)]),
-    ...(cluster.s3 === undefined ? [] : [table('[s3]', cluster.s3)]),
-    table('[configuration]', cluster.configuration),
+    ...(cluster.s3 === undefined ? [] : [table('[s3]', withoutDefaults(cluster.s3, DeclaredS3))]),
+    cluster.configuration.drift === 'repair' ? '' : table('[configuration]', cluster.configuration),
   ];
   return [comments, ...tables].filter((part) => part !== '').join('\n');
+}
+
+function withoutDefaults(value: object, { properties }: TObject): object {
+  return Object.fromEntries(
+    Object.entries(value).filter(([key, each]) => each !== valueAt(properties, [key, 'default'])),
+  );
 }
 
 /** Returns a table without its empty lists. Lists in `telling` are kept, because there an empty list has a meaning. */

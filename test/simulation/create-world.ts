@@ -37,9 +37,9 @@ export function createWorld(
       },
     },
     random: () => random.next(),
-    servers: scenario.servers.map(({ name, disks }) => ({
+    servers: scenario.servers.map(({ name, disks, isNew = false }) => ({
       name,
-      isBare: scenario.isBare === true,
+      isBare: scenario.isBare === true || isNew,
       filesystems: disks.map((disk, index) => ({
         mountPoint: `/bricks/${disk.name}`,
         sizeBytes: disk.sizeBytes,
@@ -139,7 +139,7 @@ export function createWorld(
     },
     async setUp() {
       if (scenario.isBare === true) return;
-      const [first, ...others] = names;
+      const [first, ...others] = scenario.servers.flatMap(({ name, isNew }) => (isNew ? [] : name));
       const gluster = async (args: readonly string[]) => {
         const answer = await pool.server(first ?? '').runCommand({
           file: 'gluster',

@@ -24,6 +24,8 @@ export interface ScenarioServer {
   readonly name: string;
   readonly zone: string | null;
   readonly disks: readonly ScenarioDisk[];
+  /** Its glusterd has never run, and it is in no pool. */
+  readonly isNew?: boolean;
 }
 
 export interface ScenarioVolume {

@@ -38,6 +38,12 @@ export function isListKept({ state, volume: { volume } }: AccessSituation): bool
   return isRecorded || declaredVolume(state, volume.name)?.allow !== undefined;
 }
 
+/** Whether Mortar adds new servers to the list. In an open list that has their names only for glusterd (allow-list.ts), that admits no further host. */
+export function isListCurrent(situation: AccessSituation): boolean {
+  const root = rootOf(situation.volume.volume.options[allowOption]);
+  return isListKept(situation) || (root.has('*') && !root.isDisjointFrom(entriesOfPool(situation)));
+}
+
 /** Whether an operator has opened the volume with Mortar, and it is still open. */
 export function isOpenOnPurpose(options: Options): boolean {
   return options[ownHostsOption] === '*' && admitsAll(options[allowOption]);
@@ -170,7 +176,7 @@ export function accessUpdates(situation: AccessSituation): WantedOption[] {
   const { state, cluster, volume } = situation;
   const { options, status, name } = volume.volume;
   const current = options[allowOption];
-  if (current === undefined || status === 'created' || !isListKept(situation)) return [];
+  if (current === undefined || status === 'created' || !isListCurrent(situation)) return [];
   const pool = entriesOfPool(situation);
   if (isCurrent(options, pool, declaredIn(state), name)) return [];
   const wanted = admitsAll(current)

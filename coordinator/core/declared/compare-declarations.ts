@@ -19,6 +19,7 @@ import { type DeclaredVolume, sizeOf } from '../../../shared/model/declared/decl
 import { rootSlotsOf } from '../../../shared/model/declared/root-slot.ts';
 import { isSameValue } from '../../../shared/model/volume/volume-options.ts';
 import { parseVolumeType } from '../../../shared/model/volume/volume-type.ts';
+import type { ClusterVolume } from '../cluster/cluster.ts';
 import { listed } from '../cluster/wording.ts';
 import { compareNfs } from './compare-nfs.ts';
 import { compareS3 } from './compare-s3.ts';
@@ -28,7 +29,7 @@ import type { DeclarationChange } from './declaration-change.ts';
 export function compareDeclarations(
   before: DeclaredCluster | null,
   after: DeclaredCluster,
-  existing: ReadonlySet<string> = new Set(),
+  existing: readonly ClusterVolume[] = [],
 ): DeclarationChange[] {
   const [oldDrift, drift] = [before?.configuration.drift ?? 'repair', after.configuration.drift];
   const driftParts = oldDrift === drift ? [] : [`"${oldDrift}" becomes "${drift}"`];
@@ -91,23 +92,28 @@ function compareMachines(before: DeclaredCluster | null, after: DeclaredCluster)
 function compareVolumes(
   before: readonly DeclaredVolume[],
   after: readonly DeclaredVolume[],
-  existing: ReadonlySet<string>,
+  existing: readonly ClusterVolume[],
 ): DeclarationChange[] {
+  const real = new Map<string, ClusterVolume>(existing.map((each) => [each.volume.name, each]));
   const keyed = (volumes: readonly DeclaredVolume[]) => new Map(volumes.map((each) => [each.name, each]));
   return compareByKey(keyed(before), keyed(after), {
     added: ({ name, type }) =>
-      added(name, `the ${existing.has(name) ? 'existing volume' : 'volume'} ${name} (${type}) is declared`),
-    kept: (old, now) => changed(now.name, `the volume ${now.name}`, partsOf(old, now)),
+      added(name, `the ${real.has(name) ? 'existing volume' : 'volume'} ${name} (${type}) is declared`),
+    kept: (old, now) => changed(now.name, `the volume ${now.name}`, partsOf(old, now, real.get(now.name))),
     removed: ({ name }) =>
       removed(name, `the volume ${name} is no longer declared; the volume itself is not changed`),
   });
 }
 
-function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
+/** It is no change to declare what the `real` volume has anyway: subvolumes that it has gained, or the value of a further option. */
+function partsOf(before: DeclaredVolume, after: DeclaredVolume, real?: ClusterVolume): string[] {
+  const count = real?.subvolumes.length;
+  const hasGained = count !== undefined && after.subvolumes === count && (before.subvolumes ?? 0) < count;
   const fields = ['type', 'size', 'subvolumes', 'tags', 'stopped'] as const;
   const words = (value: DeclaredVolume[(typeof fields)[number]]): string =>
-    value === undefined || `${value}` === '' ? 'none' : `${value}`;
+    value === undefined || value === false || `${value}` === '' ? 'none' : `${value}`;
   const settings = fields
+    .filter((field) => field !== 'subvolumes' || !hasGained)
     .filter(
       (field) => words(before[field]) !== words(after[field]) && !isSameInOtherWords(field, before, after),
     )
@@ -115,12 +121,27 @@ function partsOf(before: DeclaredVolume, after: DeclaredVolume): string[] {
   const options = new Set([...Object.keys(before.options), ...Object.keys(after.options)]);
   const set = sortedByText(options, (option) => option).flatMap((option) => {
     const [old, now] = [before.options[option], after.options[option]];
-    if (old !== undefined && now !== undefined && isSameValue(option, old, now)) return [];
+    const known = old ?? real?.volume.options[option];
+    if (known !== undefined && now !== undefined && isSameValue(option, known, now)) return [];
     return now === undefined
       ? `${option} is no longer declared and keeps its value`
       : `${option} ${old ?? 'undeclared'} becomes ${now}`;
   });
-  return [...settings, ...compareAllow(before.allow, after.allow), ...set];
+  const notes = real === undefined ? [] : notesOnBricks(before, after, real);
+  return [...settings, ...compareAllow(before.allow, after.allow), ...set, ...notes];
+}
+
+/** A file may be older than an expansion, so it is not refused for asking for less. */
+function notesOnBricks(
+  before: DeclaredVolume,
+  after: DeclaredVolume,
+  { subvolumes }: ClusterVolume,
+): string[] {
+  const asksForLess =
+    (after.subvolumes ?? Number.NaN) < Math.min(before.subvolumes ?? 0, subvolumes.length) ||
+    (sizeOf(after) ?? Number.NaN) < (sizeOf(before) ?? 0);
+  if (asksForLess) return [`but it keeps its bricks (to remove some: mortar volume shrink ${after.name})`];
+  return before.tags.join() === after.tags.join() ? [] : ['but its bricks stay where they are'];
 }
 
 /** An empty list shuts out all clients, and a missing one changes nothing. */

@@ -19,6 +19,7 @@ import type { State } from '../cluster/state.ts';
 import { listed } from '../cluster/wording.ts';
 import { hasTaken } from '../configuration/pending-bundles.ts';
 import { describeUnknownSlots } from '../goals/disks-to-prepare.ts';
+import { retiredSince } from '../goals/plan-pool.ts';
 import { placesIn } from './compare-declarations.ts';
 import { declaredWork } from './declared-work.ts';
 
@@ -72,7 +73,7 @@ const compared = memoize((cluster: Cluster, state: State, findings: readonly Fin
 function compareMachine(
   declared: DeclaredCluster,
   { name, aliases }: Machine,
-  { configurations }: State,
+  state: State,
   cluster: Cluster,
 ): RealDifference[] {
   const differs = (what: string): RealDifference[] => [{ subject: name, sentence: `${name} ${what}` }];
@@ -83,6 +84,10 @@ function compareMachine(
     const what = listed(own.map(({ volume, at }) => `${volume} on ${at}`));
     return own.length === 0 ? [] : differs(`is to mount ${what}, and no agent has ever reported from it`);
   }
+  if (server?.isFresh !== true && retiredSince(state).has(name))
+    return differs(
+      `is retired, but still declared: take it out of the file, and apply that with --remove ${name}`,
+    );
   if (server === undefined) {
     const alias = aliases.find((each) => serverNamed(cluster, each) !== undefined);
     const hint =
@@ -90,7 +95,7 @@ function compareMachine(
     return differs(`is declared, and no agent has ever reported from it${hint}`);
   }
   if (!server.isFresh) return differs('is declared, but is offline');
-  const wanted = configurations.get(name);
+  const wanted = state.configurations.get(name);
   if (wanted === undefined) return [];
   if (hasTaken(server.state.report, wanted))
     return [...compareOffered(declared, server), ...startingMounts(server)];

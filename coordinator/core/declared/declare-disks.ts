@@ -21,6 +21,7 @@ import { disksOf, freeDisks, slotsOn } from '../cluster/disks/server-disks.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { listed } from '../cluster/wording.ts';
+import { isInPool, largestPool } from '../goals/plan-pool.ts';
 import type { DeclarationChange } from './declaration-change.ts';
 import { exportMachine } from './export-machine.ts';
 import { fitting } from './refuse-disks.ts';
@@ -81,6 +82,15 @@ export function declareDisks(
       : [...declared.servers, changed];
     declared = { ...declared, servers };
     slots.push({ server: name, path });
+  }
+  // A new server and the pool that it joins must resolve each other's names.
+  const isJoining = cluster.servers.some(
+    (each) => !isInPool(each) && slots.some(({ server }) => server === each.name),
+  );
+  for (const member of isJoining ? largestPool(state, cluster) : []) {
+    if (machinesOf(declared).some((each) => namesOf(each).includes(member.name))) continue;
+    const machine = declareServer(member, declared, cluster);
+    if (!('why' in machine)) declared = { ...declared, servers: [...declared.servers, machine] };
   }
   const [problem] = declarationProblems(declared);
   if (problem !== undefined) return { why: problem.sentence };

@@ -9,7 +9,7 @@ import {
   ownerOfAlias,
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
-import type { Policy } from '../../../shared/model/policy/policy.ts';
+import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
 import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
@@ -73,14 +73,11 @@ export function withoutPolicies(cluster: DeclaredCluster): DeclaredCluster {
   return { ...cluster, volumes: cluster.volumes.map(({ policy: _, ...volume }) => volume) };
 }
 
-/** `cluster` with the policies that are set for its volumes, in the format of a declaration. */
-export function withPolicies(
-  cluster: DeclaredCluster,
-  policies: ReadonlyMap<VolumeName, Policy>,
-): DeclaredCluster {
+/** `cluster` with the policies that are set for its volumes, without the settings that are the default both here and in a new cluster. */
+export function withPolicies(cluster: DeclaredCluster, { policies, intent }: State): DeclaredCluster {
   const volumes = cluster.volumes.map((volume) => {
     const policy = policies.get(volume.name);
-    const table = policy === undefined ? {} : writePolicyTable(policy);
+    const table = policy === undefined ? {} : writePolicyTable(policy, defaultPolicy, intent.defaults);
     return Object.keys(table).length === 0 ? volume : { ...volume, policy: table };
   });
   return { ...cluster, volumes };

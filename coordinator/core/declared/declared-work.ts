@@ -74,7 +74,8 @@ function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declarat
       ...(parts.length === 0 ? [] : [piece(parts.join('; '), { kind: 'set-options', volume: name })]),
       ...told.map((sentence) => piece(sentence)),
       ...refused.map(({ option, sentence }) => {
-        const pointer = `/volumes/${index}/options${pointerOf([option])}`;
+        const isOfType = option === null || (option === 'features.shard' && !(option in declared.options));
+        const pointer = `/volumes/${index}${pointerOf(isOfType ? ['type'] : ['options', option])}`;
         return { ...piece(sentence), obstacles: [{ pointer, sentence }] };
       }),
     ];

@@ -1,4 +1,4 @@
-// Keeps the declaration in step with the plans that operators request for volumes. It changes when a step is done, and is saved together
+// Keeps the declaration in step with the plans that operators request. It changes when a step is done, and is saved together
 // with that step. So it never gets a value that GlusterFS has refused. Its time stays, because no other work is approved again.
 
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
@@ -12,6 +12,8 @@ import { withNamedClients } from '../clients/describe-access.ts';
 import { optionsSetBy, setsAccess, withOptions } from '../clients/kept-access.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { requestedBy } from '../goals/plan-creation.ts';
+import { withPresentSize, withPresentType } from './export-volumes.ts';
+import { withoutServer } from './without-server.ts';
 
 /** `declaration` after the steps that a plan has finished between two of its records. The same object if they do not concern it. */
 export function followSteps(
@@ -27,13 +29,19 @@ export function followSteps(
 
 function followStep(declaration: Declaration, plan: Plan, step: Step, real: Cluster): Declaration {
   const { goal } = plan;
-  const subject = volumeOf(goal);
   const { cluster, consents } = declaration;
+  if (goal.kind === 'retire' && step.kind === 'detach-peer') {
+    const rest = withoutServer(cluster, goal.server);
+    return rest === cluster ? declaration : { ...declaration, cluster: rest };
+  }
+  const subject = 'volume' in step ? step.volume : volumeOf(goal);
   const old = cluster.volumes.find(({ name }) => name === subject);
   const changed =
     old === undefined
       ? createdBy(goal, step)
-      : (withClients(old, plan, step, declaration, real) ?? changedBy(old, goal, step));
+      : (withClients(old, plan, step, declaration, real) ??
+        withBricks(old, plan, step, real) ??
+        changedBy(old, goal, step));
   if (changed === old) return declaration;
   const at = old === undefined ? cluster.volumes.length : cluster.volumes.indexOf(old);
   return {
@@ -71,6 +79,20 @@ function withClients(
     withOptions({ state: { declaration }, cluster, volume: real }, options),
     typed,
   );
+}
+
+/** `volume` with the type and size that are left after `step`; undefined unless that adds copies or takes space away. */
+function withBricks(
+  volume: DeclaredVolume,
+  { before, after }: Plan,
+  step: Step,
+  cluster: Cluster,
+): DeclaredVolume | undefined {
+  const isSmaller =
+    step.kind === 'remove-brick-commit' || (step.kind === 'heal' && after.sizeBytes < before.sizeBytes);
+  const real = (isSmaller || step.kind === 'add-copies') && volumeById(cluster, step.volumeId);
+  if (!real) return undefined;
+  return isSmaller ? withPresentSize(volume, real) : withPresentType(volume, real);
 }
 
 function changedBy(volume: DeclaredVolume, goal: Goal, step: Step): DeclaredVolume | undefined {

@@ -1,5 +1,6 @@
 // Compares a declared volume with the existing one of the same name. An existing volume is adopted: its options are set, and it is started
-// if it never was. Differences in type or size, and a manual stop, are only reported.
+// if it never was. A smaller size and a manual stop are only reported, because a command ends them.
+// What nothing can change is refused.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
@@ -16,9 +17,11 @@ import {
   type AccessSituation,
   accessOptions,
   declaredIn,
+  isListCurrent,
   isListKept,
   isNamedAs,
   isOpenOnPurpose,
+  namedIn,
 } from '../clients/kept-access.ts';
 import { withShareAccess } from '../clients/share-access.ts';
 import { declaredClients, declaredOptions, type WantedOption } from '../cluster/declared-options.ts';
@@ -33,8 +36,8 @@ export interface VolumeDifferences {
   readonly needsStart: boolean;
   /** Differences that no plan of the declaration resolves, one sentence each. */
   readonly told: readonly string[];
-  /** Options that cannot or must not be set on this volume, with the reason. Such a declaration is refused. */
-  readonly refused: readonly { readonly option: string; readonly sentence: string }[];
+  /** What cannot or must not be changed in this volume: an option, or its type if that is null. Such a declaration is refused. */
+  readonly refused: readonly { readonly option: string | null; readonly sentence: string }[];
 }
 
 /** The differences between the existing volume and `declared`. */
@@ -45,11 +48,11 @@ export function compareVolume(situation: AccessSituation, declared: DeclaredVolu
   const [type, size] = [typeOf(declared), sizeOf(declared)];
   const [is, wanted] = [describeVolumeType(volume), describeVolumeType(type)];
   const told: string[] = [];
-  if (is !== wanted) {
-    const lacksCopy = volume.replicaCount === 2 && type.replicaCount === 3;
-    const way = lacksCopy ? `mortar repair two-copies ${name}` : 'Gluster changes no volume’s type';
-    told.push(`${name} is ${is}, and declared as ${wanted}: ${way}`);
-  }
+  const otherType = `${name} is ${is}, and declared as ${wanted}`;
+  const lacksCopy = volume.replicaCount === 2 && type.replicaCount === 3;
+  if (lacksCopy) told.push(`${otherType}: mortar repair two-copies ${name}`);
+  const sentence = `${otherType}: Mortar cannot make that change; write "${is}", or copy the files to a new volume`;
+  const ofType = is === wanted || lacksCopy ? [] : [{ option: null, sentence }];
   if (size !== null && space !== null && space.sizeBytes < size) {
     told.push(
       `${name} has ${formatBytes(space.sizeBytes)}, and is declared with ${formatBytes(size)}: mortar volume grow ${name}`,
@@ -78,6 +81,7 @@ export function compareVolume(situation: AccessSituation, declared: DeclaredVolu
     options: [...closing, ...ofOptions.options],
     needsStart: volume.status === 'created' && !declared.stopped,
     told: [...told, ...ofOptions.told],
+    refused: [...ofType, ...ofOptions.refused],
   };
 }
 
@@ -100,16 +104,15 @@ export function compareOptions(
   // Existing files, stored whole or in shards, cannot be read correctly after this option changes.
   const isShard = ({ option }: WantedOption): boolean =>
     option === 'features.shard' && (isSharded(volume) || !hasShards(real));
-  for (const { option, value } of differing.filter(isShard)) {
-    told.push(
-      `${option} of ${name} is ${volume.options[option] ?? 'not set'}, and declared as ${value}: it is not changed once there may be files`,
-    );
-  }
   const isEarly = ({ option }: WantedOption): boolean =>
     !hasQuota(volume) && whyNotWithoutQuota(name, option) !== null;
   told.push(...differing.filter(isEarly).flatMap(({ option }) => whyNotWithoutQuota(name, option) ?? []));
   const changes = Object.fromEntries(differing.map(({ option, value }) => [option, value]));
-  const refused = differing.flatMap(({ option, value }) => {
+  const refused = differing.flatMap(({ option, value }): VolumeDifferences['refused'] => {
+    if (isShard({ option, value })) {
+      const sentence = `${option} of ${name} is ${volume.options[option] ?? 'not set'}, and declared as ${value}: it is not changed once there may be files`;
+      return [{ option, sentence }];
+    }
     if (option === allowOption) return refuseNewDirectory(situation, value);
     // An option is to blame if it does harm beside the others, or alone.
     const { [option]: _, ...others } = changes;
@@ -124,7 +127,7 @@ export function compareOptions(
   const isRefused = ({ option }: WantedOption): boolean =>
     refused.some((each) => each.option === (option === ownHostsOption ? allowOption : option));
   return {
-    options: differing.filter((each) => !isShard(each) && !isEarly(each) && !isRefused(each)),
+    options: differing.filter((each) => !isEarly(each) && !isRefused(each)),
     told,
     refused,
   };
@@ -148,6 +151,12 @@ function optionsFor(situation: AccessSituation, clients: string): WantedOption[]
     return isUniform && isNamedAs(situation, clients) ? [] : accessOptions(situation, clients);
   const current = volume.volume.options[allowOption];
   const wanted = withShareAccess(clients, current);
+  // The names of servers in an open list come and go too.
+  if (
+    isListCurrent(situation) &&
+    isSameAllowList(namedIn(situation), namedIn(situation, { [allowOption]: clients }))
+  )
+    return [];
   // Without a value, all hosts may mount the volume.
   if (isUniform && isSameAllowList(wanted, current ?? '*')) return [];
   return [{ option: allowOption, value: withPeerNames(cluster, volume, wanted) }];

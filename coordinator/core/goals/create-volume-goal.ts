@@ -107,10 +107,10 @@ function whyNotRequestable(state: State, name: VolumeName): string | null {
   return isFull ? `${mostVolumes} volumes are declared, which is the maximum` : null;
 }
 
-/** Without a declaration, the largest pool takes the volume. */
+/** Without declared servers, the largest pool takes the volume. */
 function poolFor(state: State, cluster: Cluster): PoolToForm {
   const pool = poolToForm(state, cluster);
-  if (state.declaration !== null) return pool;
+  if (state.declaration?.cluster.servers.length) return pool;
   const servers = cluster.servers
     .filter(({ isFresh, gluster, role }) => isFresh && gluster !== null && role === 'server')
     .sort((a, b) => (b.gluster?.peers.length ?? 0) - (a.gluster?.peers.length ?? 0));

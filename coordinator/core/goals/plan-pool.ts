@@ -13,6 +13,7 @@ import { findClones } from '../pool/find-clones.ts';
 import { brickHostsOf } from '../pool/gluster-hosts.ts';
 import { whyTooNewToJoin } from '../pool/mixed-versions.ts';
 import { findMisnamed, type Misnamed, type PoolServer } from '../pool/peer-names.ts';
+import { hasPeer } from '../pool/pool.ts';
 
 export interface PoolObstacle {
   readonly server: ServerName;
@@ -48,6 +49,14 @@ export function poolToForm(state: State, cluster: Cluster): PoolToForm {
 export function poolChanges(state: State, cluster: Cluster): PoolChanges {
   const names = membersToBe(state);
   const online = onlineServers(cluster).filter(({ name }) => names.has(name));
+  const [newcomer] = online;
+  // GlusterFS cannot merge two pools, and only declared servers are known to resolve each other's names.
+  const isApart = newcomer && !cluster.servers.some((server) => names.has(server.name) && isInPool(server));
+  const pool = isApart ? namesOf(largestPool(state, cluster)) : [];
+  if (isApart && pool.length > 0) {
+    const sentence = `${newcomer.name} cannot join the existing pool, because none of its servers is declared: add ${listed(pool, 8)}, as mortar export writes them`;
+    return { obstacles: [{ server: newcomer.name, sentence }], differences: [], steps: [] };
+  }
   return changesAmong(
     online.map(({ name, gluster, state: { report } }) => {
       const host = (state.declaration && storageHosts(state.declaration.cluster).get(name)) ?? name;
@@ -122,22 +131,42 @@ function namesOf(servers: readonly Pick<ClusterServer, 'name'>[]): ServerName[] 
   return servers.map(({ name }) => name);
 }
 
-/** A server that was retired after it was declared joins again only if it is declared again. */
-function membersToBe({ declaration, plans }: State): ReadonlySet<ServerName> {
-  if (declaration === null) return new Set();
+function membersToBe(state: State): ReadonlySet<ServerName> {
+  if (state.declaration === null) return new Set();
+  return new Set(namesOf(state.declaration.cluster.servers)).difference(retiredSince(state));
+}
+
+/** The members of the pool that new servers join, online or not; none if there is no pool yet. */
+export function largestPool(state: State, { servers }: Cluster): ClusterServer[] {
+  const retired = retiredSince(state);
+  const pooled = servers.filter((server) => !retired.has(server.name) && isInPool(server));
+  const first = firstOf(pooled);
+  return pooled.filter(
+    (server) => server === first || (first && server.gluster && hasPeer(first, server.gluster.uuid)),
+  );
+}
+
+export function isInPool(server: ClusterServer): boolean {
+  return weightOf(server) > 0 || hasBricks(server.state.report);
+}
+
+/** The servers that are being retired, or were since the declaration. They join again only if they are declared again. */
+export function retiredSince({ declaration, plans }: State): ReadonlySet<ServerName> {
   const retired = [...plans.values()].flatMap(({ plan: { goal }, status, startedAt, endedAt }) => {
     const isGoing = status !== 'proposed' && status !== 'cancelled' && status !== 'failed';
-    const isNewer = Math.max(startedAt ?? 0, endedAt ?? 0) >= declaration.changedAt;
+    const isNewer = Math.max(startedAt ?? 0, endedAt ?? 0) >= (declaration?.changedAt ?? 0);
     return goal.kind === 'retire' && isGoing && isNewer ? [goal.server] : [];
   });
-  return new Set(namesOf(declaration.cluster.servers)).difference(new Set(retired));
+  return new Set(retired);
 }
 
 /** The server that probes the others: from the largest existing pool, else the first with a glusterd, else the first. */
-function firstOf(servers: readonly PoolServer[]): PoolServer | undefined {
-  const weight = ({ gluster }: PoolServer): number =>
-    gluster === null ? -1 : 2 * gluster.peers.length + (gluster.volumes.length > 0 ? 1 : 0);
-  return [...servers].sort((a, b) => weight(b) - weight(a))[0];
+function firstOf<S extends Pick<PoolServer, 'gluster'>>(servers: readonly S[]): S | undefined {
+  return servers.toSorted((a, b) => weightOf(b) - weightOf(a))[0];
+}
+
+function weightOf({ gluster }: Pick<PoolServer, 'gluster'>): number {
+  return gluster === null ? -1 : 2 * gluster.peers.length + (gluster.volumes.length > 0 ? 1 : 0);
 }
 
 /** If the glusterd of a member does not respond, the member is identified by its name alone. */

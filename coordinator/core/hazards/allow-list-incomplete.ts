@@ -2,7 +2,7 @@
 // after `/dir(…)`. After a replacement the names stay, and differ between the servers.
 
 import { allowCommand, allowListToSet, allowOption, withPeerNames } from '../clients/allow-list.ts';
-import { isListKept } from '../clients/kept-access.ts';
+import { isListCurrent } from '../clients/kept-access.ts';
 import { whyHalfAdded } from '../cluster/unread.ts';
 import { type Hazard, refuse, type Situation, type Symptom, wait } from './hazard.ts';
 
@@ -20,7 +20,7 @@ const update = wait((situation) => {
   const value = options[allowOption] ?? '';
   const isBehind =
     situation.isOrdering &&
-    isListKept(situation) &&
+    isListCurrent(situation) &&
     withPeerNames(situation.cluster, situation.volume, value) !== value;
   return isBehind
     ? `${allowOption} of ${name} must list all servers first: mortar repair allow-list-behind ${name}`
@@ -55,7 +55,7 @@ function whyAddCrashes(situation: Situation): string | null {
 }
 
 function whyIncomplete(situation: Situation, problem: string): string | null {
-  if (isListKept(situation)) return null;
+  if (isListCurrent(situation)) return null;
   const { cluster, volume } = situation;
   const { name, options } = volume.volume;
   const value = options[allowOption] ?? '';

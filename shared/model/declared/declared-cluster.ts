@@ -113,7 +113,11 @@ export const emptyCluster: DeclaredCluster = {
 
 /** The stored declaration, with its time in ms since 1970. */
 export const Declaration = Type.Object({
-  cluster: DeclaredCluster,
+  /** Its last server can be retired, because the pool may have others that are not declared. */
+  cluster: Strict({
+    ...DeclaredCluster.properties,
+    servers: Type.Array(DeclaredServer, { maxItems: mostMachines }),
+  }),
   changedAt: Type.Integer({ minimum: 0 }),
   /**
    * The pending work that the user approved by applying the declaration. Each item has its subject and the hash of the plan in the preview.

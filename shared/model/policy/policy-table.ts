@@ -11,7 +11,7 @@ import { readValue } from '../../lib/read-value.ts';
 import { isSize, schemaAt } from '../../lib/schema-shape.ts';
 import { Policy } from './policy.ts';
 import { changedPolicy, type PolicyChange, readSetting, withSetting } from './policy-change.ts';
-import { entriesOf, isNone } from './policy-settings.ts';
+import { entriesOf, isNone, settingsOf } from './policy-settings.ts';
 
 export interface PolicyReading {
   /** Equals `base` if there are problems. */
@@ -53,13 +53,18 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
   return { policy: problems.length === 0 ? policy : base, problems };
 }
 
-/** Returns `policy` as a table for readPolicyTable. It includes every setting, because a missing one would keep its current value. */
-export function writePolicyTable(policy: Policy): Record<string, unknown> {
+/** Returns `policy` as a table that readPolicyTable turns into it from each of `bases`, or from any policy if there are none. */
+export function writePolicyTable(policy: Policy, ...bases: readonly Policy[]): Record<string, unknown> {
+  const given = bases.map((base) => new Map(settingsOf(base)));
+  const isGiven = ([key, value]: [string, unknown]): boolean =>
+    given.length > 0 && given.every((settings) => settings.get(key) === String(value));
   return Object.fromEntries(
-    entriesOf(policy).map(([key, value]) => [
-      key,
-      typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
-    ]),
+    entriesOf(policy)
+      .filter((entry) => !isGiven(entry))
+      .map(([key, value]) => [
+        key,
+        typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
+      ]),
   );
 }
 

@@ -164,8 +164,9 @@ async function changeStatus(
   return reply(null, [xml(tag, xml('volume', leaf('name', name), leaf('id', config.id)))]);
 }
 
+/** Without a value, this is `volume reset`. */
 export async function setOption(world: World, origin: Daemon, words: readonly string[]): Promise<Answer> {
-  const [name = '', key = '', value = ''] = words;
+  const [name = '', key = '', value] = words;
   const answer = (failure: Failure | null) =>
     operationReply(failure, 'volSet', 'Set volume successful', 'Set volume unsuccessful');
   if (!origin.volumes.has(name)) return answer({ text: `Volume ${name} does not exist`, errno: 0 });
@@ -179,7 +180,8 @@ export async function setOption(world: World, origin: Daemon, words: readonly st
         ),
       commit: (daemon) =>
         withVolume(daemon, name, (config) => {
-          const options = new Map([[key, value], ...[...config.options].filter(([other]) => other !== key)]);
+          const others = [...config.options].filter(([other]) => other !== key);
+          const options = new Map(value === undefined ? others : [[key, value], ...others]);
           storeVolume(daemon, nextGeneration(config, { options }));
           return null;
         }),

@@ -85,6 +85,7 @@ function obey(world: World, daemon: Daemon, words: readonly string[]): Promise<A
     case 'volume delete':
       return deleteVolume(world, daemon, rest);
     case 'volume set':
+    case 'volume reset':
       return setOption(world, daemon, rest);
     case 'volume add-brick':
       return addBrick(world, daemon, rest);

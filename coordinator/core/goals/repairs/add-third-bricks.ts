@@ -58,10 +58,7 @@ function draftCopies(context: VolumeRepairContext): Draft | NoDraft {
       noteOnQuorum(context),
       ...sessionNote(volume),
     ],
-    obstacles: [
-      ...whyNotDeclared(context, typeWithCopies({ isArbiter })),
-      ...closedCopyGates({ cluster, volume }),
-    ],
+    obstacles: closedCopyGates({ cluster, volume }),
   };
 }
 
@@ -76,16 +73,6 @@ function wantsArbiter(context: RepairContext): boolean {
 function declaredType({ state, finding }: RepairContext): string | undefined {
   const declared = state.declaration?.cluster.volumes?.find(({ name }) => name === finding.subject);
   return declared && describeVolumeType(typeOf(declared));
-}
-
-/** The declaration changes first, because only the operator can edit its file. */
-function whyNotDeclared(context: RepairContext, type: string): string[] {
-  const declared = declaredType(context) ?? type;
-  return declared === type
-    ? []
-    : [
-        `cluster.toml declares ${context.finding.subject} as "${declared}": first change that to "${type}", and run mortar apply`,
-      ];
 }
 
 function noteOnQuorum({ volume: { volume } }: VolumeRepairContext): string {

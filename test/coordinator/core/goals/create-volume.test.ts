@@ -177,7 +177,7 @@ test('one whose place was left to be chosen is not made a second time either', (
   expect(again.plans).toMatchObject([{ plan: { goal: { kind: 'create-volume' } }, status: 'running' }]);
 });
 
-test('one that is there is adopted as it is, and told where it differs', () => {
+test('one that is there is adopted as it is, and what cannot be changed is refused', () => {
   const there: ClusterSpec = {
     ...whole,
     volumes: {
@@ -198,11 +198,15 @@ test('one that is there is adopted as it is, and told where it differs', () => {
     }),
   );
   expect(preview(declared, there).pieces.map(({ sentence }) => sentence)).toEqual([
-    'vol1 is replica 3, and declared as disperse 3 redundancy 1: Gluster changes no volume’s type',
     'vol1 has 100 GiB, and is declared with 1 TiB: mortar volume grow vol1',
     'vol1 has 1 subvolume, and is declared with 2: mortar volume grow vol1',
     'vol1 is stopped; to start it: mortar volume start vol1',
+    'vol1 is replica 3, and declared as disperse 3 redundancy 1: Mortar cannot make that change; write "replica 3", or copy the files to a new volume',
     'features.shard of vol1 is on, and declared as off: it is not changed once there may be files',
+  ]);
+  expect(preview(declared, there).problems.map(({ pointer }) => pointer)).toEqual([
+    '/volumes/0/type',
+    '/volumes/0/options/features.shard',
   ]);
 });
 

@@ -126,6 +126,12 @@ test.each<[string, ClusterSpec, StateSpec, RegExp]>([
     /gluster3 is in another pool than gluster1 already, with gluster4: detach it there first/,
   ],
   [
+    'a pool of which no server is declared, even if it is offline',
+    { servers: alikeServers(5, { b1: {} }), volumes: {}, pools: [['gluster4', 'gluster5']] },
+    { ...declaring(declared), silentMs: { gluster4: 90_000, gluster5: 90_000 } },
+    /gluster1 cannot join the existing pool, because none of its servers is declared: add gluster4 and gluster5,/,
+  ],
+  [
     'volumes on two servers that are alone',
     { ...bare, volumes: { vol1: on('gluster1'), vol2: on('gluster2') } },
     declaring(declared),

@@ -87,8 +87,6 @@ test.each<[string, ClusterSpec, RepairChoices?, StateSpec?]>([
   ['subvolume 2 of vol1', pairWith(twoSets, { ...pair.servers, gluster3: { b1: {} } }), { add: 'copy' }],
   ['subvolume 1 of vol1', pairWith({}, beside(5)), { add: 'copy' }],
   ['gluster9', pair, { onto: { server: 'gluster9' as ServerName } }],
-  ['first change that to "replica 3 arbiter 1"', pair, {}, declaredAs('replica 2')],
-  ['first change that to "replica 3"', pair, { add: 'copy' }, declaredAs('replica 3 arbiter 1')],
   ['pending heals', pair, {}, healing],
   ['is down', pair, {}, bricksOn('gluster1', { isUp: false })],
   ['are corrupt', pair, {}, bricksOn('gluster1', { hasCorruptFiles: true })],
