@@ -1,4 +1,4 @@
-// Asks before a change cuts off clients, raises a reserve or deletes a snapshot. A script cannot answer, so its command is the consent. It
+// Asks before a change with one of the risks below, such as clients that are cut off. A script cannot answer, so its command is the consent. It
 // needs `--yes` for harm that its command does not name: clients that are cut off, and snapshots that a policy expires (the API refuses those).
 
 import { MortarError } from '../../shared/lib/errors.ts';
@@ -23,6 +23,10 @@ const askedRisks: readonly RiskCode[] = [
   'reserve-raised',
   'snapshot-deleted',
   'snapshots-expired',
+  'no-copies',
+  'two-copies',
+  'option-risky',
+  'volume-stopped',
 ];
 
 /** The query that confirms expired snapshots if `risks` name some. */
@@ -32,7 +36,7 @@ export function expiryQuery(risks: readonly Risk[] = []): Query {
 
 const notConfirmed = 'not confirmed: nothing was changed';
 
-export const yesHelp = 'Cut off connected clients without asking; scripts need this';
+export const yesHelp = 'Do not ask; scripts need this to cut off connected clients';
 
 /**
  * Returns the hash of the preview that the user has confirmed, now or with `--shown`; undefined if there was no question. Throws

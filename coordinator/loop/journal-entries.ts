@@ -78,12 +78,13 @@ function entriesOfDecision(before: Decision | undefined, after: Decision, now: n
 /** The entry that `who` has changed the policy of `volume` in `state`, in any way. */
 export function entryOfPolicy(
   state: State,
-  { volume, policy }: { readonly volume: VolumeName; readonly policy: Policy },
+  { volume, policy }: { readonly volume: VolumeName; readonly policy: Policy | null },
   who: string,
   now: number,
 ): JournalEntry {
-  const changes = changedSettings(policyOf(state, volume), policy).join(', ') || 'no changes';
-  const message = `policy of ${volume} set by ${who}: ${changes}`;
+  const changes =
+    changedSettings(policyOf(state, volume), policy ?? state.intent.defaults).join(', ') || 'no changes';
+  const message = `policy of ${volume} ${policy === null ? 'reset to the default' : 'set'} by ${who}: ${changes}`;
   return { at: now, plan: null, volume, event: 'policy-set', message };
 }
 

@@ -71,7 +71,10 @@ export function createLiveState(start: Start) {
     if (records.length > 0) forgetOldPlans();
     for (const order of change.orders ?? []) orders.set(order.id, order);
     for (const { name } of change.ended ?? []) policies.delete(name);
-    for (const { volume, policy } of change.policies ?? []) policies.set(volume, policy);
+    for (const { volume, policy } of change.policies ?? []) {
+      if (policy === null) policies.delete(volume);
+      else policies.set(volume, policy);
+    }
     for (const { name, known } of change.volumes ?? []) {
       if (known === null) knownVolumes.delete(name);
       else knownVolumes.set(name, known);

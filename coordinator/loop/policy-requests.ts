@@ -8,8 +8,8 @@ import type { RequestEdges } from './request-edges.ts';
 
 export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
   return {
-    /** The caller has validated the policy. */
-    setPolicy(volume: VolumeName, policy: Policy, who: string): void {
+    /** The caller has validated the policy. With null, the volume follows the default policy again. */
+    setPolicy(volume: VolumeName, policy: Policy | null, who: string): void {
       const entry = entryOfPolicy(live.view(), { volume, policy }, who, clock.now());
       commit({ policies: [{ volume, policy }], journal: [entry] });
     },

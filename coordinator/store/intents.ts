@@ -48,7 +48,10 @@ export function intentsIn(database: Database, journal: Journal) {
 
   function writePolicies(policies: NonNullable<StoreChange['policies']>): void {
     if (policies.length === 0) return;
-    for (const { volume, policy } of policies) sql.putPolicy.run(volume, JSON.stringify(policy));
+    for (const { volume, policy } of policies) {
+      if (policy === null) sql.dropPolicy.run(volume);
+      else sql.putPolicy.run(volume, JSON.stringify(policy));
+    }
     if ((sql.countPolicies.get()?.count ?? 0) <= maxPolicies) return;
     const message = `${maxPolicies} volumes have policies of their own, and no more can: the others follow the default of the cluster`;
     throw new MortarError('conflict', message);

@@ -120,7 +120,8 @@ export interface StoredMembership {
 export interface StoreChange {
   readonly plans?: readonly PlanRecord[];
   readonly orders?: readonly Order[];
-  readonly policies?: readonly { readonly volume: VolumeName; readonly policy: Policy }[];
+  /** Null returns a volume to the default policy. */
+  readonly policies?: readonly { readonly volume: VolumeName; readonly policy: Policy | null }[];
   /** Their policies are deleted. */
   readonly ended?: readonly EndedVolume[];
   readonly volumes?: readonly VolumeChange[];

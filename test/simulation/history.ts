@@ -211,7 +211,7 @@ function describeChange({ plans, orders, policies, intent, journal }: SavedChang
       return `${plan.id} ${status} ${done}/${steps.length}${message === null ? '' : ` (${message})`}`;
     }),
     ...orders.map((order) => `order ${order.id}: ${describeStep(order.step)}`),
-    ...policies.map(({ volume, policy }) => `policy of ${volume} ${policy.mode}`),
+    ...policies.map(({ volume, policy }) => `policy of ${volume} ${policy?.mode ?? 'reset'}`),
     ...(intent === undefined ? [] : [intent.isFrozen ? 'frozen' : 'not frozen']),
   ];
   if (words.length > 0) return words.join('; ');

@@ -98,6 +98,10 @@ const commands = {
     api.setPolicy(films, { ...defaultPolicy, holdSeconds: 12, forecast: null }, 'ann');
     return null;
   },
+  'policy films --reset'(api) {
+    api.setPolicy(films, null, 'ann');
+    return null;
+  },
   'create home': create('replica 3', '150GiB'),
   'create home with two copies': create('replica 2', '1GiB'),
   'add copies to home': plan({ kind: 'repair', code: 'two-copies', subject: home, choices: {} }),

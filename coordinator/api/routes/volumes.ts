@@ -49,17 +49,18 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
   function setPolicy(
     request: FastifyRequest<{ Params: { name: VolumeName }; Querystring: ExpiryQuery }>,
     reply: FastifyReply,
-    policy: Policy,
+    own: Policy | null,
   ): PolicyView {
+    const policy = own ?? coordination.current().state.intent.defaults;
     const before = present(request.params.name);
     requireVersion(request, before);
     refuseUnknownPlaces(request, coordination.current(), { before: before.policy, after: policy });
     const problems = policyProblems(policy);
     if (problems.length > 0) throw new MortarError('bad-input', problems.join('; '));
     requireExpiryConfirmed(request.query, risksOfPolicy(coordination.current(), before.volume, policy));
-    coordination.setPolicy(before.volume, policy, askerOf(request));
+    coordination.setPolicy(before.volume, own, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
-    const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });
+    const after = withVersion(reply, { volume: before.volume, policy, isDefault: own === null });
     return { ...after, ...viewWarning(policy, before.volume) };
   }
 
@@ -146,6 +147,18 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
       body: PolicyChange,
       response: { 200: ChangedPolicy },
       handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
+    }),
+
+    routes.delete('/v1/volumes/:name/policy', {
+      operationId: 'resetPolicy',
+      role: 'operator',
+      summary: 'Return a volume to the default policy, which it then follows',
+      params,
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: Strict({}),
+      response: { 200: ChangedPolicy },
+      handler: (request, reply) => setPolicy(request, reply, null),
     }),
   ];
 }

@@ -58,11 +58,15 @@ export const PolicyPreviewRequest = {
     maxProperties: 100,
     description: 'Texts by key, as on the command line: `"holdSeconds": "5m"`.',
   }),
+  reset: Type.Optional(
+    Type.Boolean({ description: 'Start from the default policy, as `resetPolicy` does.' }),
+  ),
 };
 
 interface Changed {
   readonly volume: VolumeName | null;
   readonly settings: Readonly<Record<string, string>>;
+  readonly reset?: boolean;
 }
 
 /**
@@ -71,11 +75,11 @@ interface Changed {
  */
 export async function previewPolicy(
   current: Current,
-  { volume, settings }: Changed,
+  { volume, settings, reset }: Changed,
   pause: () => Promise<unknown>,
 ): Promise<PolicyPreviewView> {
   const { state, cluster } = current;
-  const present = volume === null ? state.intent.defaults : policyOf(state, volume);
+  const present = volume === null || reset ? state.intent.defaults : policyOf(state, volume);
   const { policy, problems: invalid } = readPolicyTable(present, settings);
   const problems = invalid.length > 0 ? invalid.map(({ sentence }) => sentence) : policyProblems(policy);
   const texts = Object.entries(settings).map(([key, text]) => `${key}=${text}`);

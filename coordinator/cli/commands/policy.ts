@@ -1,6 +1,7 @@
 // `mortar policy [VOLUME]`: shows or changes the policy of a volume, or the default policy. `--set` changes single values, `--file`
 // replaces the whole policy. The API validates them, so a misspelt limit is refused in all clients.
 
+import { Option } from 'commander';
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -26,13 +27,14 @@ export function addPolicyCommand(program: MortarCommand): void {
     .option('--set <key=value...>', 'Change settings, such as mode=auto holdSeconds=5m')
     .option('--explain', 'Explain each setting and its default')
     .option('--file <file>', 'Replace the whole policy: TOML, JSON or YAML ("-": stdin)')
+    .addOption(new Option('--reset', 'Return the volume to the default policy').conflicts(['set', 'file']))
     .option('--yes', 'Do not ask before existing snapshots expire')
     .apiAction(async (run, volume: string | undefined, options: Options) => {
       const reasons = options.explain === true ? `\n${await explanations()}` : '';
       const { answer, before, after } =
         volume === undefined ? await workOnDefaults(run, options) : await workOnVolume(run, volume, options);
       const { width } = program.terminal;
-      const isChange = options.set !== undefined || options.file !== undefined;
+      const isChange = options.set !== undefined || options.file !== undefined || options.reset;
       run.show(answer, (_, __, isWide) =>
         isChange && !isWide
           ? renderChanges(before, after, width) + reasons
@@ -46,6 +48,7 @@ interface Options {
   set?: string[];
   file?: string;
   explain?: boolean;
+  reset?: true;
 }
 
 /** The response to a change can have a warning. */
@@ -70,6 +73,11 @@ function showWarning({ terminal }: Run, { warning }: Warned): void {
 async function workOnVolume(run: Run, volume: string, options: Options): Promise<Worked> {
   const path = `/v1/volumes/${encodeURIComponent(volume)}/policy` as const;
   const present = await run.client.get(path);
+  if (options.reset) {
+    const look = () => run.client.send('POST', '/v1/policy-preview', { volume, settings: {}, reset: true });
+    const reset = await run.client.send('DELETE', path, {}, await confirmPolicy(run, look));
+    return { answer: reset, before: present, after: reset };
+  }
   const change = await wantedChange(present.policy, options);
   if (change === null) return { answer: present, before: present, after: present };
   const query = await confirmChange(run, volume, change);
@@ -79,6 +87,8 @@ async function workOnVolume(run: Run, volume: string, options: Options): Promise
 }
 
 async function workOnDefaults(run: Run, options: Options): Promise<Worked> {
+  if (options.reset)
+    throw new MortarError('bad-input', '--reset needs a volume: mortar policy VOLUME --reset');
   const path = '/v1/cluster';
   const present = await run.client.get(path);
   const defaults = await wantedChange(present.defaults, options);
@@ -158,10 +168,10 @@ function renderChanges(before: Shown, after: Shown, width: number | null): strin
     { title: 'NOW', canShrink: true },
   ] as const;
   const table = rows.length === 0 ? 'No setting has changed.\n' : renderTable(columns, rows, width);
-  const isDetached = before.isDefault && !after.isDefault;
-  return isDetached
-    ? `${table}\nThis volume now has its own policy, and no longer follows the default.\n`
-    : table;
+  if (before.isDefault === after.isDefault) return table;
+  return after.isDefault
+    ? `${table}\nThis volume follows the default policy again.\n`
+    : `${table}\nThis volume now has its own policy, and no longer follows the default.\n`;
 }
 
 async function explanations(): Promise<string> {

@@ -45,6 +45,7 @@ export function addVolumeCommand(program: MortarCommand): void {
     .option('--tags <tags>', 'Only slots with one of these tags', readList)
     .option('--allow <client...>', 'Hosts that may mount it besides the servers; "*" for all')
     .option('--option <option=value>', 'Option of GlusterFS; repeatable', collect)
+    .option('--yes', 'Do not ask about the risks of its type and options')
     .action(
       (
         name: string,

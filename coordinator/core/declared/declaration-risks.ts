@@ -1,6 +1,7 @@
 // All harm that applying a declaration can do: clients that are cut off, disks that are formatted, snapshots that expire, and files that move without approval.
 import { present } from '../../../shared/lib/assert.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import { typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import { warningOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
@@ -8,6 +9,7 @@ import { expiryRisks } from '../chores/snapshot-retention.ts';
 import { type Cluster, volumeByName } from '../cluster/cluster.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
+import { optionRisks, typeRisks } from '../plans/risks/choice-risks.ts';
 import { findRisks } from '../plans/risks/find-risks.ts';
 import { placesIn } from './compare-declarations.ts';
 import { describeNewDisks, describeSpareDisks } from './disks-to-format.ts';
@@ -27,16 +29,25 @@ export function declarationRisks(
     steps.flatMap((step) => (step.kind === 'format-disk' ? `${step.server}:${step.device}` : [])),
   );
   const placed = new Set(steps.flatMap((step) => (step.kind === 'create-volume' ? step.volume : [])));
-  const unplaced = declared.volumes
-    .map(({ name }) => name)
-    .filter((name) => !placed.has(name) && volumeByName(cluster, name) === undefined);
+  const unplaced = declared.volumes.filter(
+    ({ name }) => !placed.has(name) && volumeByName(cluster, name) === undefined,
+  );
+  const settings = unplaced.flatMap(({ name: volume, options }) =>
+    Object.entries(options).map(([option, value]) => ({ volume, option, value })),
+  );
   const disks = [
     ...describeNewDisks(before.declaration?.cluster, declared, cluster, planned),
-    ...describeSpareDisks(declared, cluster, unplaced),
+    ...describeSpareDisks(
+      declared,
+      cluster,
+      unplaced.map(({ name }) => name),
+    ),
   ];
   return [
     ...gatewayRisks(before, after, cluster),
     ...findRisks(steps, cluster, after),
+    ...typeRisks(unplaced.map((volume) => ({ ...typeOf(volume), volume: volume.name }))),
+    ...optionRisks(settings, cluster),
     ...disks.flatMap((sentence) => riskOf('disk-formatted', sentence)),
     ...expiryRisks(before, after, cluster),
     ...policyRisks(before, after, declared, cluster),

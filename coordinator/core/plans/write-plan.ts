@@ -19,6 +19,7 @@ import { upToDateServer } from '../gates/outdated-brick.ts';
 import { type ChosenBrick, noSpace } from '../placement/brick-set.ts';
 import { copysetsOf, scatterWidthOf } from '../placement/copysets.ts';
 import { brickHost } from '../pool/brick-host.ts';
+import { portNotes } from '../reach/port-gate.ts';
 import { serversOf } from '../view/view-volumes.ts';
 import type { PlanWith } from './goal-rule.ts';
 import { hashPlan } from './hash-plan.ts';
@@ -66,6 +67,7 @@ export function writePlan<G extends Goal>(
       ...reasons,
       ...sharingNotes(state, cluster, steps),
       ...rootNotes(steps),
+      ...portNotes(steps, cluster),
       ...quotaNote(cluster, goal, Math.max(before.sizeBytes, after.sizeBytes)),
     ],
     risks: [...risks, ...findRisks(steps, cluster, state)],

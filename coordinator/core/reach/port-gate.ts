@@ -66,13 +66,28 @@ export function portRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   ];
 }
 
+/** Most clients have no agent, so this is a note and no risk. */
+export function portNotes(steps: readonly Step[], cluster: Cluster): string[] {
+  const adding = steps.filter(isAdding);
+  if (adding.length === 0 || !cluster.servers.some(checksPorts)) return [];
+  const notes = adding.flatMap((step) => {
+    const { servers = [], clients = [] } = needsOfStep(step, cluster).find(isCheckable) ?? {};
+    const hosts = [
+      ...servers.filter((server) => !checksPorts(server)),
+      ...clients.filter(({ prober }) => prober === null),
+    ];
+    return hosts.length === 0 ? [] : `no agent probes the ports of the new bricks from ${listNames(hosts)}`;
+  });
+  return [...new Set(notes)];
+}
+
 function gapsOf(step: StepWith<'isAdding'>, cluster: Cluster): string[] {
   const volume = step.kind === 'create-volume' ? undefined : volumeById(cluster, step.volumeId);
   if (volume !== undefined && !arePortsChecked(volume))
     return [`the ports of the new bricks are not checked, because ${checkOption} is off`];
   const all = needsOfStep(step, cluster);
   const needs = all.filter(isCheckable);
-  const { servers = [], clients = [] } = needs[0] ?? {};
+  const { clients = [] } = needs[0] ?? {};
   const targets = (own: readonly PortNeed[]) => own.map(({ target }) => target);
   const unprobed = clients.filter(({ prober }) => prober === null);
   const judged = new Set(judgedAddresses(clients));
@@ -90,11 +105,6 @@ function gapsOf(step: StepWith<'isAdding'>, cluster: Cluster): string[] {
     ...gap(
       targets(all.filter((need) => !isCheckable(need))),
       (names) => `the brick ports of ${names} are not checked, because no range is reported`,
-    ),
-    ...gap(
-      [...servers.filter((server) => !checksPorts(server)), ...unprobed],
-      (names) =>
-        `no agent probes the ports of the new bricks from ${names}: only the rules of the bricks' servers are judged, not a firewall on these hosts or on the way. A host that misses a new brick can lose access to the volume`,
     ),
     ...gap(
       unprobed.filter(({ addresses }) => !addresses.every((address) => judged.has(address))),

@@ -47,6 +47,10 @@ export const riskCodes = [
   'snapshots-fill-pool',
   'restore-reverts-bricks',
   'moves-unattended',
+  'no-copies',
+  'two-copies',
+  'option-risky',
+  'volume-stopped',
 ] as const;
 export type RiskCode = (typeof riskCodes)[number];
 

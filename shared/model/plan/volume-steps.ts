@@ -36,7 +36,7 @@ export const volumeSteps = [
     },
     describe: (step) =>
       `create the volume ${step.volume} (${describeVolumeType(step)}) of ${specsOf(step.bricks)}`,
-    traits: ['isHarmless', 'isAdding'],
+    traits: ['isAdding'],
   }),
   defineStep('start-volume', {
     fields: onNewVolume,

@@ -31,7 +31,7 @@ export function changedPolicy(before: Policy, change: PolicyChange): Policy {
  * MortarError('bad-input') for invalid syntax or names. Values are checked by the schema.
  */
 export function changeIn(known: object, settings: readonly string[]): PolicyChange {
-  return settings.reduce<PolicyChange>((change, setting) => {
+  const whole = settings.reduce<PolicyChange>((change, setting) => {
     const [, key, text] = /^\s*([A-Za-z_]+(?:\.[A-Za-z_]+)*)\s*=(.*)$/s.exec(setting) ?? [];
     if (key === undefined || text === undefined) {
       throw new MortarError(
@@ -41,6 +41,20 @@ export function changeIn(known: object, settings: readonly string[]): PolicyChan
     }
     return withSetting(known, change, key, readSetting(key, text));
   }, {});
+  return withoutEmptiedParts(whole);
+}
+
+/** The settings without which their part means nothing. */
+const essentials = ['days', 'from', 'to', 'leadTimeHours'];
+
+/** Returns `change` with "none" for each window without days or times, and for a forecast without a lead time. */
+export function withoutEmptiedParts(change: PolicyChange): PolicyChange {
+  const settle = (value: unknown): unknown => {
+    if (!isRecord(value)) return value;
+    if (essentials.some((name) => value[name] === null)) return null;
+    return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, settle(part)]));
+  };
+  return settle(change) as PolicyChange;
 }
 
 /** Returns `change` with one more setting of a policy like `known`. Throws MortarError('bad-input') if there is no such setting. */

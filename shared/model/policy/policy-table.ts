@@ -10,7 +10,13 @@ import { isRecord } from '../../lib/merge-patch.ts';
 import { readValue } from '../../lib/read-value.ts';
 import { isSize, schemaAt } from '../../lib/schema-shape.ts';
 import { Policy } from './policy.ts';
-import { changedPolicy, type PolicyChange, readSetting, withSetting } from './policy-change.ts';
+import {
+  changedPolicy,
+  type PolicyChange,
+  readSetting,
+  withoutEmptiedParts,
+  withSetting,
+} from './policy-change.ts';
 import { entriesOf, isNone, settingsOf } from './policy-settings.ts';
 
 export interface PolicyReading {
@@ -42,7 +48,7 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
       problems.push({ pointer: pointerOf(path), sentence: error.message });
     }
   }
-  const policy = changedPolicy(base, change);
+  const policy = changedPolicy(base, withoutEmptiedParts(change));
   const invalid = invalidPlaces(Policy, Value.Errors(Policy, policy), policy);
   for (const { pointer, detail } of invalid) {
     // Only the newer program knows the values of its settings.

@@ -73,6 +73,7 @@ export const neededRoles: Readonly<Record<string, AccessRole | null>> = {
   resumePlan: 'operator',
   previewPolicy: 'operator',
   setPolicy: 'operator',
+  resetPolicy: 'operator',
   changePolicy: 'operator',
   setCluster: 'operator',
   changeCluster: 'operator',

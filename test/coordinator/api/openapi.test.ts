@@ -17,6 +17,7 @@ const routes = [
   'delete /v1/shares/{name}',
   'delete /v1/shares/{name}/keys/{key}',
   'delete /v1/tokens/{id}',
+  'delete /v1/volumes/{name}/policy',
   'delete /v1/volumes/{name}/scrub',
   'get /livez',
   'get /metrics',

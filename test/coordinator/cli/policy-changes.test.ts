@@ -29,4 +29,15 @@ test.each([
   ]);
   expect(await set()).toBe('No setting has changed.\n');
   expect(await set('-o', 'wide')).toMatch(/^mode +plan$/m);
+
+  const reset = await runMortar(['policy', ...volume, '--reset'], { url });
+  expect(reset.stdout + reset.stderr).toMatch(
+    volume.length === 0
+      ? /--reset needs a volume/
+      : /freePercent +15 +20\n.*follows the default policy again/s,
+  );
+  expect((await runMortar(['policy', 'films'], { url })).stdout).toContain('uses the default policy');
+  expect(await set('forecast.leadTimeHours=none', 'window.days=none')).toMatch(
+    /^forecast.leadTimeHours .* none$/m,
+  );
 });

@@ -77,6 +77,12 @@ test.each<[line: string, state: StateName, code: number, words: RegExp]>([
   ],
   ['films', 'mounted on a server', 0, /Clients:\n {2}gluster2 {2}\/mnt\/films\n/],
   ['create home --size 10GiB --dry-run', 'unused', 0, /create the volume home \(replica 3\)/],
+  ['create home --type distribute', 'unused', 1, /home has no copies.*not confirmed/s],
+  ['create home --option features.worm=on', 'unused', 1, /no longer change or delete.*not confirmed/s],
+  ['set films cluster.quorum-type=none', 'unused', 1, /causes split-brain.*not confirmed/s],
+  ['set films features.read-only=Enable', 'unused', 1, /every write of every client fails.*not confirmed/s],
+  ['set films features.read-only=off --dry-run', 'unused', 0, /^(?!.*every write)/s],
+  ['stop films', 'unused', 1, /no client can mount, read or write it.*not confirmed/s],
   ['create home --size 10TiB', 'unused', 2, /no room for home/],
   [
     'create home --option auth.allow=web --dry-run',

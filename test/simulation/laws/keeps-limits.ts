@@ -17,7 +17,10 @@ export const keepsLimits: LawMaker = ({ plans, truth, scenario }) => {
         for (const [volume, policy] of happening.intents.policies) policies.set(volume, policy);
       }
       if (happening.kind !== 'saved') return null;
-      for (const { volume, policy } of happening.change.policies) policies.set(volume, policy);
+      for (const { volume, policy } of happening.change.policies) {
+        if (policy === null) policies.delete(volume);
+        else policies.set(volume, policy);
+      }
       for (const record of happening.change.plans) {
         const sentence =
           started.has(record.plan.id) || record.status !== 'running' ? null : judgeStart(record);

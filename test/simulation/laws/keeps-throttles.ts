@@ -19,7 +19,10 @@ export const keepsThrottles: LawMaker = ({ plans, truth }) => {
         for (const [volume, policy] of happening.intents.policies) policies.set(volume, policy);
       }
       if (happening.kind === 'saved') {
-        for (const { volume, policy } of happening.change.policies) policies.set(volume, policy);
+        for (const { volume, policy } of happening.change.policies) {
+          if (policy === null) policies.delete(volume);
+          else policies.set(volume, policy);
+        }
         return happening.change.plans.map(judgeStart).find((sentence) => sentence !== null) ?? null;
       }
       if ((happening.kind !== 'command' && happening.kind !== 'begun') || happening.order === null)

@@ -23,7 +23,10 @@ export const keepsWindows: LawMaker = ({ plans: records }) => {
       }
       if (happening.kind !== 'saved') return null;
       const { policies: changed, plans, orders } = happening.change;
-      for (const { volume, policy } of changed) policies.set(volume, policy);
+      for (const { volume, policy } of changed) {
+        if (policy === null) policies.delete(volume);
+        else policies.set(volume, policy);
+      }
       for (const record of plans) {
         const sentence = judgeStart(record);
         if (sentence !== null) return sentence;

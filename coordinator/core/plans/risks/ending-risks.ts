@@ -23,6 +23,10 @@ export function stopRisks(
     ];
     return [
       ...riskOf(
+        'volume-stopped',
+        `until ${name} is started again, no client can mount, read or write it, and its copies are not healed`,
+      ),
+      ...riskOf(
         'clients-cut-off',
         users.length === 0
           ? null

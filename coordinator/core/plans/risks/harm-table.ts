@@ -15,6 +15,7 @@ import { unverifiedRisks } from '../verified-moves.ts';
 import { accessRisks } from './access-risks.ts';
 import { detachRisks, mixedTypeRisks, restartRisks, thickBrickRisks } from './brick-risks.ts';
 import { commitStakes, replacementStakes } from './brick-stakes.ts';
+import { optionRisks, typeRisks } from './choice-risks.ts';
 import { discardStakes, mixtureRisks, repairStakes } from './copy-risks.ts';
 import { crashStakes } from './crash-stakes.ts';
 import { differingRisks } from './differing-risks.ts';
@@ -131,7 +132,8 @@ export const harmTable: { readonly [K in HarmfulKind]: StepHarm<K> } = {
   'detach-peer': { destroys: null, risks: [detachRisks], operations: [] },
 
   // Volumes
-  'set-option': { destroys: null, risks: [accessRisks, reserveRisks], operations: [] },
+  'create-volume': { destroys: null, risks: [typeRisks], operations: [] },
+  'set-option': { destroys: null, risks: [accessRisks, reserveRisks, optionRisks], operations: [] },
   'stop-volume': { destroys: null, risks: [stopRisks], operations: [] },
   'delete-volume': {
     destroys: { what: 'the configuration of the volume', stakes: deletionStakes },

@@ -159,6 +159,7 @@ await scrubbing.api.close();
 await ask('listVolumes', 'GET /v1/volumes?order=fullest');
 await ask('getVolume', 'GET /v1/volumes/films');
 const { policy } = await ask('getPolicy', 'GET /v1/volumes/films/policy');
+await ask('resetPolicy', 'DELETE /v1/volumes/films/policy', {});
 await ask('setPolicy', 'PUT /v1/volumes/films/policy', policy);
 await ask('changePolicy', 'PATCH /v1/volumes/films/policy', { level: { freePercent: 25 }, window: null });
 await ask('listPolicySettings', 'GET /v1/policy-settings');

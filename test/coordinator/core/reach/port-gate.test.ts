@@ -203,12 +203,17 @@ test('an operator can turn the check off, and the plan says so', () => {
 
 test.each<[Checked, Change, string[]]>([
   [{}, unchanged, []],
-  [{}, withClient, [`no agent probes the ports of the new bricks from ${client}`]],
+  [{}, withClient, []],
   [{}, connectedTo(['172.17.0.2'], []), []],
   [{ rules: { gluster2: closedRange } }, unchanged, ['the plan has to wait: traffic from gluster1']],
 ])('the plan names what is not proved (%#)', (checked, change, parts) => {
   const { risks = [] } = expansion().run(checked, change, 1).plan;
   expect(risks.map(({ sentence }) => sentence)).toEqual(parts.map((part) => expect.stringContaining(part)));
+});
+
+test('a client without an agent is a note', () => {
+  const { reasons } = expansion().run({}, withClient, 1).plan;
+  expect(reasons).toContain(`no agent probes the ports of the new bricks from ${client}`);
 });
 
 test('a replacement waits too', () => {

@@ -41,6 +41,9 @@ test.each<[string, Record<string, unknown>, string, string]>([
 test.each<[table: object, meant: object]>([
   [{ window: [] }, { window: null }],
   [{ forecast: null }, { forecast: null }],
+  [{ forecast: { leadTimeHours: 'none', minHistoryHours: 12 } }, { forecast: null }],
+  [{ 'window.days': 'none', 'window.from': '22:00' }, { window: null }],
+  [{ 'balance.window.to': '' }, { balance: { window: null } }],
   [{ 'placement.allowTags': null }, { placement: { allowTags: [] } }],
   [{ placement: { allowTags: [1, 2] } }, { placement: { allowTags: ['1', '2'] } }],
 ])('%j means %j', (table, meant) => {
