@@ -152,6 +152,7 @@ export const slowUnitTests = [
   ['simulation/crash-points/verbs', 54, 'gate', 'privileged/work/'],
   ['simulation/mesh/mesh', 6, 'gate', 'agent/mesh/'],
   ['simulation/quiet', 7, 'gate', 'coordinator/loop/'],
+  ['simulation/pause-and-cancel', 8, 'gate', 'core/execution/unstopped-work gluster-findings'],
   ['simulation/random-commands', 90, 'gate', 'core/declared/ goals/plan-pool'],
   ['simulation/same-name', 14, 'gate', 'core/declared/'],
   ['simulation/scrub', 3, 'main'],

@@ -10,7 +10,7 @@ import type { Run } from '../run.ts';
 import { addPlanList, planLine, planPath, showPlan } from './plans.ts';
 
 const changes = [
-  ['pause', 'Pause a plan; steps in progress are completed'],
+  ['pause', 'Pause a plan: moves stop, other running steps are completed'],
   ['resume', 'Resume a paused plan'],
   ['cancel', 'Cancel a proposed or running plan'],
 ] as const;

@@ -1,7 +1,10 @@
 // Pauses and resumes a plan. A paused plan gives no orders, but the result of an order in flight is still recorded. Its change may be half
 // done, so it prevents the same changes of its volumes as before (concurrent-plans.ts).
+
+import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Step } from '../../../shared/model/plan/step.ts';
 import type { State } from '../cluster/state.ts';
 import { describeFreeze, describeMaintenance } from '../gates/pool-gates.ts';
 import { changePlan, type PlanChange } from '../plans/change-plan.ts';
@@ -29,8 +32,20 @@ export function whyPaused({ intent }: State, record: PlanRecord): string | null 
   if (record.status === 'paused') return record.message ?? 'paused';
   if (intent.isFrozen) return describeFreeze(intent);
   const { maintenance } = intent;
-  const { goal } = record.plan;
+  if (maintenance === undefined) return null;
+  const { goal, steps } = record.plan;
   // Formatting a disk on another server is the only change that does not need the rest of the pool.
-  const isApart = goal.kind === 'prepare-disk' && goal.server !== maintenance?.server;
-  return maintenance === undefined || isApart ? null : describeMaintenance(maintenance);
+  const isApart = goal.kind === 'prepare-disk' && goal.server !== maintenance.server;
+  const isWanted = goal.kind === 'repair' && record.approvedBy !== 'policy' && bringsBack(maintenance, steps);
+  return isApart || isWanted ? null : describeMaintenance(maintenance);
+}
+
+const startingSteps: ReadonlySet<Step['kind']> = new Set(['mount-disk', 'start-glusterd', 'force-start']);
+
+/** Whether `steps` only start what a server that was away lacks. Its maintenance waits for that. */
+export function bringsBack({ server, leftAt, doneAt }: Maintenance, steps: readonly Step[]): boolean {
+  return (
+    (leftAt ?? doneAt) !== null &&
+    steps.every((step) => step.server === server && startingSteps.has(step.kind))
+  );
 }

@@ -98,11 +98,28 @@ export function collectFindings(
     ...planFindings(state, cluster, conclusions),
     ...waiting.map(({ subject, sentence }) => makeFinding('not-as-declared', subject, sentence)),
   ];
-  const ripe = holdRebuilds(holdStarts(holdRemovals(findings, cluster), state, cluster), state, cluster);
+  const ripe = holdRebuilds(
+    holdStarts(holdRemovals(withoutNewServers(findings, cluster), cluster), state, cluster),
+    state,
+    cluster,
+  );
   const current = untilHeardAgain(withMesh(ripe, cluster), state, cluster);
   const certain = withoutEarlySilences(current, state, cluster);
   const traced = traceCauses([...certain, ...coordinatorFindings(state, cluster.now)], cluster);
   return sortFindings(markExpected(traced, state.intent.maintenance, cluster));
+}
+
+/** A glusterd that has never run has nothing to read. It is started when its server joins the pool. */
+function withoutNewServers(findings: Finding[], cluster: Cluster): Finding[] {
+  const isNew = (server: ClusterServer): boolean => {
+    const { bricks } = server.state.report.sections;
+    const hasNeverRun = hasFailed(bricks) && bricks.code === 'never-started' && bricks.lastSeenAt === null;
+    return hasNeverRun && server.gluster === null && !isKnownToPeer(cluster, server);
+  };
+  const unread = new Set(
+    cluster.servers.filter(isNew).flatMap(({ name }) => [`${name}/gluster`, `${name}/bricks`]),
+  );
+  return findings.filter(({ code, subject }) => code !== 'section-failed' || !unread.has(subject));
 }
 
 /**

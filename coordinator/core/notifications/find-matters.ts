@@ -3,7 +3,7 @@
 import { hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { mostConsequences, mostRisks, type News } from '../../../shared/model/findings/notification.ts';
-import { describeGoal } from '../../../shared/model/plan/goal.ts';
+import { describeGoal, type Goal } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { describeExpansion, expansionOf } from '../growth/expansions.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
@@ -25,6 +25,9 @@ const waitingMs = minuteMs;
 
 /** How recently a plan must have ended to be news. This covers a short downtime of the coordinator. */
 const endedLatelyMs = hourMs;
+
+/** Their success is not news: one command or file can cause one for each disk or share, and a script can change an option repeatedly. */
+const routine: ReadonlySet<Goal['kind']> = new Set(['prepare-disk', 'set-shares', 'set-options']);
 
 /** A finding that an outage can cause is due only after `causeMs`, and so are its consequences. */
 export function findMatters(conclusions: Conclusions, now: number, causeMs = 0): Matter[] {
@@ -107,8 +110,7 @@ function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): 
     const news: News = { event: 'plan-failed', severity: 'warning', ...about, sentence, remedy, at: endedAt };
     return [{ id: `failed ${id}`, isDue: true, hush: null, news }];
   }
-  // Repeatedly setting an option that is changed manually is not news.
-  if (status !== 'done' || goal.kind === 'set-options') return [];
+  if (status !== 'done' || routine.has(goal.kind)) return [];
   const sentence = growth ?? `a plan has completed: ${purpose}`;
   const news: News = { event: 'plan-done', severity: 'info', ...about, sentence, remedy: null, at: endedAt };
   return [{ id: `done ${id}`, isDue: true, hush: null, news }];

@@ -8,6 +8,7 @@ import { withRecords } from '../../cluster/plan-index.ts';
 import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
 import { ongoing } from '../../execution/concurrent-plans.ts';
+import { bringsBack } from '../../execution/pause-plan.ts';
 import { whyStepsAwaitUpgrade } from '../../execution/release-hold.ts';
 import { ruleOf } from '../../execution/step-rules.ts';
 import { closedPoolGates, describeMaintenance } from '../../gates/pool-gates.ts';
@@ -123,7 +124,11 @@ function holds(plan: PlanFor<'repair'>, repair: Repair, draft: Draft, context: R
 }
 
 /** Of the usual gates, only those of the first step are asked, because the fault itself closes some. */
-function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: RepairContext): string[] {
+function obstaclesOf(
+  repair: Repair,
+  draft: Draft,
+  { state, cluster, finding, isUnasked }: RepairContext,
+): string[] {
   const { intent } = state;
   const volumes = repair.passesPlans ? [] : volumesIn(draft, cluster);
   const scopes = repair.passesPlans || volumes.length > 0 ? volumes : [null];
@@ -134,7 +139,9 @@ function obstaclesOf(repair: Repair, draft: Draft, { state, cluster, finding }: 
   const question = { cluster, members: [], names: [], intent, running: [...running] };
   return [
     ...closedPoolGates(question, ['not-frozen', 'no-plan-running']),
-    ...(intent.maintenance === undefined || draft.steps.every(hasOwnLane)
+    ...(intent.maintenance === undefined ||
+    draft.steps.every(hasOwnLane) ||
+    (!isUnasked && bringsBack(intent.maintenance, draft.steps))
       ? []
       : [describeMaintenance(intent.maintenance)]),
     ...[whyStepsAwaitUpgrade(cluster, draft.steps) ?? []].flat(),

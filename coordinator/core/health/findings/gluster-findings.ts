@@ -3,10 +3,12 @@ import { sortedByText } from '../../../../shared/lib/compare-text.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import { memoize } from '../../../../shared/lib/memoize.ts';
 import type { Finding } from '../../../../shared/model/findings/finding.ts';
+import { renewsLayout } from '../../../../shared/model/plan/step.ts';
 import type { Gluster, TlsProblem } from '../../../../shared/model/report/gluster.ts';
 import type { Volume } from '../../../../shared/model/volume/volume.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { membersAmong, type ReportingMember } from '../../cluster/members.ts';
+import { plansFor } from '../../cluster/plan-index.ts';
 import type { State } from '../../cluster/state.ts';
 import { listed, listNames } from '../../cluster/wording.ts';
 import { makeFinding } from '../make-finding.ts';
@@ -70,14 +72,25 @@ function findFailedRebalances(
   const failed = failedRebalances(members);
   if (failed.size === 0) return [];
   return cluster.volumes.flatMap(({ volume }) => {
-    const own = failed.get(volume.id);
-    if (own === undefined || isBeingChanged(state, volume, 'rebalance-failed')) return [];
+    // GlusterFS shows a stopped task as failed, without its ID.
+    const own = failed
+      .get(volume.id)
+      ?.filter(({ rebalance }) => rebalance.taskId !== null || !wasCancelled(state, volume));
+    if (!own?.length || isBeingChanged(state, volume, 'rebalance-failed')) return [];
     const where = listed(
       own.map(({ name, rebalance }) => `${name} (${counted(rebalance.failures, 'failure')})`),
     );
     const sentence = `the last rebalance of ${volume.name} has failed on ${where}`;
     return [makeFinding('rebalance-failed', volume.name, sentence)];
   });
+}
+
+/** Whether the last plan that has started a task of the volume was cancelled. */
+function wasCancelled(state: State, volume: Volume): boolean {
+  const last = plansFor(state, volume)
+    .toSorted((a, b) => a.plan.writtenAt - b.plan.writtenAt)
+    .findLast(({ plan, steps }) => plan.steps.some((step, at) => renewsLayout(step) && steps[at]?.attempts));
+  return last?.status === 'cancelled';
 }
 
 const failedRebalances = memoize((members: readonly ReportingMember[]) => {

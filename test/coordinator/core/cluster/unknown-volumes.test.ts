@@ -10,6 +10,7 @@ import { whyDiskNeeded } from '../../../../coordinator/core/gates/unused-disk.ts
 import { previewRequest, whyObsolete } from '../../../../coordinator/core/goals/goal-rules.ts';
 import { goneSubvolumes, takeSamples } from '../../../../coordinator/core/growth/take-samples.ts';
 import { foreseeOutage } from '../../../../coordinator/core/maintenance/foresee-outage.ts';
+import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
@@ -148,6 +149,14 @@ test.each([
 ])('the volumes of a server are known if %s', (_, pool, change) => {
   const { cluster, first } = look(pool, { change });
   expect(whyVolumesUnknown(cluster, first)).toBeNull();
+});
+
+test.each([
+  ['a new server', { ...apart, volumes: {} }, false],
+  ['a member of the pool', together, true],
+])('a glusterd without files on %s', (_, pool, isReported) => {
+  const { findings } = reconcile(look(pool, { change: neverRun }).state, morning);
+  expect(findings.some(({ code }) => code === 'section-failed')).toBe(isReported);
 });
 
 test('the deletion of a share ends with its volume only when all servers have had time to report', () => {

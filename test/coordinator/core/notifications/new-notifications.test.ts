@@ -201,6 +201,19 @@ test('a plan is told when it has waited for a minute; another one for the same g
   expect(tellAll(moments)).toEqual([[], ['plan-waiting grow grow-vol1-000001'], []]);
 });
 
+test('the disks of one command are no news each, unless they fail', () => {
+  const goal = {
+    kind: 'prepare-disk',
+    server: 'gluster1',
+    mountPoint: '/bricks/b1',
+  } as PlanRecord['plan']['goal'];
+  const plans = (['done', 'failed'] as const).map((status, index): PlanRecord => {
+    const record = samplePlan(index, status);
+    return { ...record, plan: { ...record.plan, goal }, endedAt: start };
+  });
+  expect(tellAll([{ at: 5, plans }])).toEqual([['plan-failed prepare-disk grow-vol1-000001']]);
+});
+
 test('how plans end is told for an hour, but not that an operator cancelled one', () => {
   const ended = (['done', 'failed', 'cancelled'] as const).map((status, index): PlanRecord => {
     return { ...samplePlan(index, status), endedAt: start };

@@ -1,8 +1,9 @@
 // The finding about a dead disk, its plans, and when they start without an operator.
+
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../../coordinator/core/cluster/state.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
-import type { AbsolutePath } from '../../../../../shared/model/names.ts';
+import type { AbsolutePath, ServerName } from '../../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../../shared/model/plan/plan.ts';
 import type { RepairChoices } from '../../../../../shared/model/plan/repair.ts';
 import {
@@ -138,4 +139,27 @@ test.each(['unmounted', 'shut-down'] as const)('a disk that is only %s is mounte
     { volume: 'vol1' },
     { volume: 'vol2' },
   ]);
+});
+
+test.each([
+  ['has returned from its maintenance', 'gluster3', morning - 60_000, true],
+  ['is about to go offline', 'gluster3', null, false],
+  ['waits for the maintenance of another', 'gluster1', morning - 60_000, false],
+])('the unmounted disk of a server that %s', (_, server, leftAt, isMounted) => {
+  const lost = failed(withLostDisk(), { change: reportingLost('unmounted') });
+  const maintenance = {
+    ...{
+      server: server as ServerName,
+      startedAt: morning - 120_000,
+      endsAt: morning + 60_000,
+      limitMs: 180_000,
+    },
+    ...{ reason: null, by: 'ann', leftAt, doneAt: null, wellSince: null, next: [], total: 1 },
+  };
+  const state = { ...lost, intent: { ...lost.intent, maintenance } };
+  const found = previewRepair(state, 'brick-unmounted', `${lostSubject}/vol1-1`);
+  if (!isMounted) return expect(found.decision.sentence).toContain('is in maintenance');
+  const record = approveRepair(state, found);
+  const { orders } = reconcile({ ...state, plans: new Map([[record.plan.id, record]]) }, morning);
+  expect(orders).toMatchObject([{ step: { kind: 'mount-disk' } }]);
 });
