@@ -1,8 +1,9 @@
 // Shows the slots that were considered for new bricks: in a table, or as a summary with each reason once.
 import { counted } from '../../shared/lib/counted.ts';
 import type { Candidate } from '../../shared/model/plan/plan.ts';
+import { candidateFields } from '../columns/plans.ts';
 import { unbroken } from './fold.ts';
-import { type Field, renderList } from './list/list.ts';
+import { renderList } from './list/list.ts';
 import { printable } from './table.ts';
 
 const verdicts = ['chosen', 'possible', 'refused'] as const;
@@ -10,28 +11,10 @@ const mostReasons = 10;
 /** Next to other answers. */
 const fewReasons = 4;
 
-const fields: readonly Field<Candidate>[] = [
-  { title: 'SERVER', canShrink: true, value: ({ server }) => server },
-  { title: 'SLOT', canShrink: true, value: ({ slot }) => slot },
-  { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
-  { title: 'SIZE', kind: 'bytes', canDrop: true, value: ({ sizeBytes }) => sizeBytes },
-  {
-    title: 'EXPECTED USE',
-    kind: 'percent',
-    canDrop: true,
-    value: ({ expectedFillPercent }) => expectedFillPercent,
-    // Other plans can promise more of a disk than it has.
-    text: ({ expectedFillPercent }) =>
-      expectedFillPercent === null ? '-' : `${Math.min(100, expectedFillPercent).toFixed(1)}%`,
-  },
-  { title: 'VERDICT', value: ({ verdict }) => verdict },
-  { title: 'REASON', isText: true, value: ({ reason }) => reason },
-];
-
 /** Returns a table of all slots with `isWide`. Otherwise they are only counted, with the reasons for refusals. */
 export function renderCandidates(candidates: readonly Candidate[], isWide: boolean): string {
   if (candidates.length === 0) return '';
-  if (isWide) return renderList({ fields, empty: '' }, candidates, null);
+  if (isWide) return renderList({ fields: candidateFields, empty: '' }, candidates, null);
   const counts = verdicts.map((each) => `${candidates.filter((one) => one.verdict === each).length} ${each}`);
   const reasons = describeSlots(
     candidates.filter(({ verdict }) => verdict === 'refused'),

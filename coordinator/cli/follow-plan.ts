@@ -1,11 +1,11 @@
 // Waits until a plan has ended, and sets the exit code: 0 if it is done, 2 if not.
 import type { PlanView } from '../api/views/plan-view.ts';
+import { ordinal } from '../columns/wording.ts';
 import { planLine, planPath, progressOf } from './commands/plans.ts';
 import { follow } from './follow.ts';
 import type { Progress } from './progress-lines.ts';
 import type { Run } from './run.ts';
 import { printable } from './table.ts';
-import { ordinal } from './wording.ts';
 
 /** Shows the progress of the plan `id`, and the plan when it has ended. A proposed plan waits for its approval. */
 export async function followPlan(

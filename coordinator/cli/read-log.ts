@@ -3,8 +3,8 @@
 import { InvalidArgumentError } from 'commander';
 import { MortarError } from '../../shared/lib/errors.ts';
 import type { ItemOf } from '../api/contract.ts';
+import { readTime } from '../columns/kinds.ts';
 import { type Page, pageLimit, type Query } from './client.ts';
-import { readTime } from './list/kinds.ts';
 import type { MortarCommand } from './mortar-command.ts';
 import type { Run } from './run.ts';
 

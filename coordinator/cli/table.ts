@@ -1,20 +1,13 @@
 // Plain text tables, PURE. If a table is too wide, it first drops empty columns, then moves sentences below their row, then drops optional
 // columns, and finally shortens names in the middle. Without a terminal, each row is one complete line, for other programs.
+
 import widthOf from 'fast-string-width';
+import type { Layout } from '../columns/field.ts';
 import { fold } from './fold.ts';
 
-export interface Column {
-  readonly title: string;
+export interface Column extends Layout {
   /** For numbers. */
   readonly align?: 'right';
-  /** Whether the column contains sentences. A sentence that does not fit moves below its row. */
-  readonly isText?: boolean;
-  /** Whether names may be shortened in the middle if the table is too wide. */
-  readonly canShrink?: boolean;
-  /** Whether the column may be dropped if the table is too wide. The last one is dropped first. */
-  readonly canDrop?: boolean;
-  /** Whether the column is a detail, shown only if the width is unlimited. */
-  readonly isWide?: boolean;
 }
 
 interface Filled extends Column {

@@ -8,7 +8,7 @@ import type { Order } from '../../shared/model/plan/order.ts';
 import type { Decision } from '../../shared/model/policy/decision.ts';
 import type { Clock, Timer } from '../../shared/runtime/clock.ts';
 import type { Log } from '../../shared/runtime/log.ts';
-import type { EndedVolume, Reconciliation } from '../core/cluster/state.ts';
+import type { EndedVolume, Reconciliation, State } from '../core/cluster/state.ts';
 import { reconcile } from '../core/reconcile.ts';
 import type { Store } from '../store/open-store.ts';
 import { decisionsToRecord, entriesOfEnds, journalEntries } from './journal-entries.ts';
@@ -59,8 +59,8 @@ export function createActivation(edges: {
   send: (orders: readonly Order[]) => void;
   /** Receives all current findings. */
   follow: (findings: readonly Finding[]) => void;
-  /** Removes the mutes of deleted volumes durably. */
-  endMutes?: (ended: readonly EndedVolume[]) => void;
+  /** Removes the mutes of deleted volumes and of past outages durably. */
+  endMutes?: (ended: readonly EndedVolume[], state: State) => void;
   /** Receives all configurations to push now. */
   push: (bundles: readonly Bundle[]) => void;
   onFailure: (error: unknown) => void;
@@ -147,7 +147,7 @@ export function createActivation(edges: {
       isInCharge &&
       attempt(() => {
         // First, because only the known volume leads to them after a crash.
-        if (ended) edges.endMutes?.(ended);
+        edges.endMutes?.(ended ?? [], state);
         store.save({ plans, orders, configurations, ...intents, journal });
       });
     if (isSaved && !isSaving) log.info({}, 'everything is saved again');

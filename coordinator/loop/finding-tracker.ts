@@ -1,16 +1,23 @@
 // Stores data about findings that is not in any report: since when each is known, and the mutes. Mutes are saved before they are
 // acknowledged. The rest is a cache that is written every few seconds.
+
 import { compareText } from '../../shared/lib/compare-text.ts';
 import { MortarError } from '../../shared/lib/errors.ts';
 import { atTime } from '../../shared/lib/time.ts';
-import type { Finding, FindingCode, ListedFinding } from '../../shared/model/findings/finding.ts';
+import {
+  type Finding,
+  type FindingCode,
+  findingCatalogue,
+  type ListedFinding,
+} from '../../shared/model/findings/finding.ts';
 import type { Mute } from '../../shared/model/findings/mute.ts';
+import type { ServerName } from '../../shared/model/names.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
 import type { Cluster } from '../core/cluster/cluster.ts';
 import type { EndedVolume, State } from '../core/cluster/state.ts';
 import { listed } from '../core/cluster/wording.ts';
 import { isAbout } from '../core/declared/follow-volumes.ts';
-import { findingId, followFindings, type KnownFindings } from '../core/health/follow-findings.ts';
+import { findingId, followFindings, type KnownFindings, returnMs } from '../core/health/follow-findings.ts';
 import { listFindings } from '../core/health/list-findings.ts';
 import { withoutVainRemedies } from '../core/health/vain-remedies.ts';
 import type { Store } from '../store/open-store.ts';
@@ -49,6 +56,13 @@ export function createFindingTracker({
     const journal: JournalEntry[] = [{ at: clock.now(), plan: null, event, message }];
     store.save({ mutes: next, journal });
     mutes = next;
+  }
+
+  function end(isOver: (mute: Mute) => boolean, why: string): void {
+    const gone = mutes.filter(isOver);
+    if (gone.length === 0) return;
+    const rest = mutes.filter((mute) => !gone.includes(mute));
+    replace(rest, 'finding-unmuted', `${listed(gone.map(describe))} unmuted, because ${why}`);
   }
 
   return {
@@ -92,17 +106,16 @@ export function createFindingTracker({
         'finding-muted',
         `${describe(mute)} muted until ${until} by ${who}${because}`,
       );
+      // A mute that is set after one outage is for the next.
+      known = new Map(
+        [...known].filter(([, one]) => one.goneAt === null || !isFor(mute, one.code, one.subject)),
+      );
       return mute;
     },
-    endMutes(ended: readonly EndedVolume[]): void {
-      const gone = mutes.filter(({ subject }) => ended.some((volume) => isAbout(subject, volume)));
-      if (gone.length === 0) return;
-      const rest = mutes.filter((mute) => !gone.includes(mute));
-      replace(
-        rest,
-        'finding-unmuted',
-        `${listed(gone.map(describe))} unmuted, because the volume was deleted`,
-      );
+    /** Removes the mutes of deleted volumes, and those of outages that are over, which would hide the next one. */
+    endMutes(ended: readonly EndedVolume[], state: State): void {
+      end(({ subject }) => ended.some((volume) => isAbout(subject, volume)), 'the volume was deleted');
+      end((mute) => hasServed(mute, known, state, clock.now()), 'it is resolved');
     },
     /** Removes a mute. Throws MortarError('not-found') if there is none for exactly these findings. */
     unmute({ code, subject }: Pick<Mute, 'code' | 'subject'>, who: string): Mute {
@@ -118,6 +131,15 @@ export function createFindingTracker({
       return mute;
     },
   };
+}
+
+/** Whether `mute` is for one critical finding that is resolved. Warnings may recur, so their mutes last. */
+function hasServed({ code, subject, until }: Mute, known: KnownFindings, state: State, now: number): boolean {
+  const past = subject === null ? undefined : known.get(findingId({ code, subject }));
+  if (past?.goneAt == null || until <= now) return false;
+  if (code === 'server-dead' || code === 'server-silent')
+    return (state.servers.get(past.subject as ServerName)?.reportAt ?? 0) > past.since;
+  return findingCatalogue[code].severity === 'critical' && now - past.goneAt >= returnMs;
 }
 
 /** Expired mutes are limited by number, not by age: if the clock is ahead for a moment, active ones would look expired. */

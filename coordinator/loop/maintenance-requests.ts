@@ -91,7 +91,7 @@ export function createMaintenanceRequests({ live, clock, commit }: RequestEdges)
       save(
         { ...state.intent, maintenance: begun },
         server,
-        `the maintenance of ${server}${more} was started by ${who}${allowOutage.length === 0 ? '' : `, who accepts an outage of ${listed(allowOutage)}`}`,
+        `the maintenance of ${server}${more} was started by ${who}${allowOutage.length === 0 ? '' : `, who accepts an outage of ${listed(allowOutage)}`}${reason === null ? '' : `: ${reason}`}`,
       );
       if (allowLockLoss) acceptLockLoss(who);
     },

@@ -10,8 +10,11 @@ import { createWebhook } from './webhook.ts';
 export function createTargets({ webhooks, email, ...rest }: NotifyConfig): Target[] {
   const page = rest.page ?? null;
   return [
-    ...Object.entries(webhooks).map(([name, webhook]) => createWebhook(name, webhook, page)),
-    ...(email === undefined ? [] : [createEmail(email, page)]),
+    ...Object.entries(webhooks).map(([name, webhook]) => ({
+      ...createWebhook(name, webhook, page),
+      settings: webhook,
+    })),
+    ...(email === undefined ? [] : [{ ...createEmail(email, page), settings: email }]),
   ];
 }
 
@@ -21,6 +24,6 @@ export function createTarget(
   { webhook, email }: TargetSettings,
   page: string | null,
 ): Target | null {
-  if (webhook !== undefined) return createWebhook(name, webhook, page);
-  return email === undefined ? null : { ...createEmail(email, page), name };
+  if (webhook !== undefined) return { ...createWebhook(name, webhook, page), settings: webhook };
+  return email === undefined ? null : { ...createEmail(email, page), name, settings: email };
 }

@@ -3,6 +3,7 @@
 // News that is no longer true stays in the queue without being sent.
 
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { backoffMs } from '../../shared/lib/backoff.ts';
 import { describeError, errorCodeOf } from '../../shared/lib/errors.ts';
 import { dayMs, hourMs } from '../../shared/lib/time.ts';
@@ -20,6 +21,8 @@ export interface Target {
   /** Its address, without secrets. */
   readonly address: string;
   readonly wanted: Wanted;
+  /** All its settings. Earlier deliveries prove nothing about a target with other ones. */
+  readonly settings?: object;
   /**
    * Resolves after the target has accepted the notification, with a warning or null. Rejects within 30 s with the reason if it was not
    * accepted. Neither text contains secrets. `settled` comes from the Refusal of an earlier attempt.
@@ -228,6 +231,8 @@ export function createDeliveryQueue(edges: {
     /** Continues with a new address, key or selection for the same target. */
     retarget(next: Target): void {
       if (next.address !== target.address) endPause();
+      if (next.address !== target.address || !isDeepStrictEqual(next.settings, target.settings))
+        deliveredAt = null;
       target = next;
       waiting = waiting.map((each) => (each === underWay ? each : { ...each, dueAt: 0 }));
       goOn();

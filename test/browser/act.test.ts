@@ -220,8 +220,8 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await press(page, 'CSV');
     const file = await (await download).createReadStream();
     const lines = (await file.toArray()).join('').split('\r\n');
-    expect(lines[0]).toMatch(/^id,name,kind,/);
-    expect(lines.slice(1, 5).map((line) => line.split(',')[1])).toEqual([
+    expect(lines[0]).toMatch(/^volume,kind,used,/);
+    expect(lines.slice(1, 5).map((line) => line.split(',')[0])).toEqual([
       'archive',
       'films',
       'home',

@@ -31,7 +31,7 @@ describe.skipIf(missingForBrowser() !== null)('the page of a fleet', () => {
     const token: string = (await fleet.send('POST', '/v1/tokens', wanted)).body.text;
     const { page, complaints } = await visit(browser, fleet, '', { token });
     page.setDefaultTimeout(limitMs);
-    await page.getByRole('link', { name: 'gluster6: healthy' }).waitFor();
+    await page.getByRole('link', { name: 'gluster6: online' }).waitFor();
 
     for (let file = 0; file < files; file += 1) fleet.write('archive', 1 / files);
     await page.getByRole('button', { name: 'Approve' }).click();

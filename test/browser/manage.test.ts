@@ -69,7 +69,7 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
       async () => (await fleet.get('/v1/slots?server=gluster1')).items.at(-1).disk?.state === 'mounted',
     );
     await open('gluster1');
-    await page.getByRole('row', { name: /^\/bricks\/new \/dev\/vdd SIM-1003/ }).waitFor();
+    await page.getByRole('row', { name: /^\/bricks\/new .* \/dev\/vdd SIM-1003/ }).waitFor();
     await see('passed', 'server');
 
     await open('Volumes');

@@ -211,7 +211,7 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     const { page } = await visit(browser, served, '#/volumes/films?tab=capacity');
     await page.getByRole('button', { name: 'Preview rebalance' }).click();
     const table = page.getByRole('table', { name: 'Subvolumes before and after the rebalance' });
-    await table.getByRole('row', { name: /^1 10.0% 50.0% 100 GiB$/ }).waitFor();
+    await table.getByRole('row', { name: /^1 100 GiB 90% 50% -40 GiB$/ }).waitFor();
     await page.getByRole('button', { name: 'Create plan' }).click();
     await page.getByText('rebalance films').first().waitFor();
   });

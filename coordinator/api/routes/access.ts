@@ -12,7 +12,15 @@ import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-ins
 import { AuditView } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
 import { pageQuery, writeCursor } from '../views/page.ts';
-import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
+import {
+  ListedToken,
+  listToken,
+  NewTokenView,
+  TokenId,
+  TokenName,
+  TokenView,
+  viewToken,
+} from '../views/token-view.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
 export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port, group }: Access) {
@@ -23,8 +31,8 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       operationId: 'listTokens',
       role: 'admin',
       summary: 'List tokens by name, including those that expired within the last 30 days',
-      response: { 200: Type.Object({ items: Type.Array(TokenView) }) },
-      handler: () => ({ items: tokens.list(now()).map(viewToken) }),
+      response: { 200: Type.Object({ items: Type.Array(ListedToken) }) },
+      handler: () => ({ items: tokens.list(now()).map((token) => listToken(token, now())) }),
     }),
 
     routes.post('/v1/tokens', {

@@ -20,7 +20,7 @@ import {
 } from '../../notify/target-settings.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
-import { ListedTarget } from '../views/notification-view.ts';
+import { ListedTarget, listTarget } from '../views/notification-view.ts';
 
 const params = Strict({
   name: Type.String({
@@ -56,7 +56,7 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
       summary: 'List notification targets and their delivery status',
       response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
       handler: () => ({
-        items: notifications.targets().map((one) => ({ ...one, isEditable: isOwn(one.name) })),
+        items: notifications.targets().map((one) => listTarget(one, isOwn(one.name))),
       }),
     }),
 

@@ -22,6 +22,7 @@ import { outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
+import { isFull } from '../views/volume-standing.ts';
 import {
   decisionOn,
   PolicyView,
@@ -166,7 +167,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
 function sortKey(current: Current, volume: ClusterVolume, order: (typeof orders)[number]): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = outOfSpaceAt(current, volume)?.likely ?? 8.64e15;
+  const at = isFull(current, volume) ? 0 : (outOfSpaceAt(current, volume)?.likely ?? 8.64e15);
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 

@@ -1,12 +1,14 @@
 // A brick as the API returns it, PURE: its position in the volume and the state from its own server.
+
 import { type Static, Type } from 'typebox';
 import { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { Brick } from '../../../shared/model/report/brick.ts';
 import { BrickWalk } from '../../../shared/model/report/brick-walk.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { VolumeBrick } from '../../../shared/model/volume/volume.ts';
-import type { ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
+import type { ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { Amount, Count } from './page.ts';
+import { ifFresh, Standing, standing, withNote } from './standing.ts';
 
 const { pid, port, mountPoint, hasVolumeId, pendingHeals } = Brick.properties;
 const { host, path, isArbiter } = VolumeBrick.properties;
@@ -18,6 +20,7 @@ export const BrickView = Type.Object({
   host,
   path,
   isArbiter,
+  standing: Standing,
   /** The name of the brick's server in its report. Null if no agent reports as this peer. */
   server: Nullable(ServerName),
   /** Whether the data of its server is recent enough to act on. */
@@ -47,13 +50,15 @@ export function viewBricks(volume: ClusterVolume): BrickView[] {
 
 /** Returns the bricks of one subvolume in Gluster's order. */
 export function viewBricksOf({ volume }: ClusterVolume, subvolume: Subvolume): BrickView[] {
-  return subvolume.bricks.map(
-    ({ brick, server, seen, isUp, isCutOff, sizeBytes, freeBytes, inodesFree }) => ({
+  return subvolume.bricks.map((member) => {
+    const { brick, server, seen, isUp, isCutOff, sizeBytes, freeBytes, inodesFree } = member;
+    return {
       volume: volume.name,
       subvolume: subvolume.index,
       host: brick.host,
       path: brick.path,
       isArbiter: brick.isArbiter,
+      standing: brickStanding(member, volume.status === 'started'),
       server: server?.name ?? null,
       isFresh: server?.isFresh ?? false,
       isUp,
@@ -68,8 +73,16 @@ export function viewBricksOf({ volume }: ClusterVolume, subvolume: Subvolume): B
       sizeBytes,
       freeBytes,
       inodesFree,
-    }),
-  );
+    };
+  });
+}
+
+export function brickStanding({ server, seen, isUp, isCutOff }: ClusterBrick, isStarted: boolean): Standing {
+  const idle = isStarted ? standing('down', 'critical') : standing('stopped', 'quiet');
+  const process = isUp === null ? standing('unknown', 'quiet') : isUp ? standing('up', 'good') : idle;
+  const known = ifFresh(server?.isFresh === true, process);
+  const reached = isCutOff ? withNote(known, 'unreachable', 'critical') : known;
+  return seen?.walk?.tampered.length ? withNote(reached, 'tampered', 'warning') : reached;
 }
 
 /** Counts `bricks` by their state. Those that are cut off count as down. */

@@ -1,4 +1,5 @@
 // The disks of servers as the API returns them, PURE.
+
 import { type Static, Type } from 'typebox';
 import { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { SeenDisk } from '../../../shared/model/report/disk.ts';
@@ -8,6 +9,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
 import { disksOf, isStacked, mountsOn, slotsOn, volumesOn } from '../../core/cluster/disks/server-disks.ts';
 import { DeclarationPreviewView } from './declaration-view.ts';
+import { ifFresh, Standing, standing } from './standing.ts';
 
 const { device, links, sizeBytes, sentence } = SeenDisk.properties;
 
@@ -28,6 +30,8 @@ export const DiskView = Type.Object({
   volumes: Type.Array(Type.String()),
   /** Null without smartctl, and until the first check. */
   smart: Nullable(Smart),
+  /** By `smart`. */
+  standing: Nullable(Standing),
   isFresh: Type.Boolean(),
 });
 export type DiskView = Static<typeof DiskView>;
@@ -38,6 +42,14 @@ export const AddedDisksView = Type.Object({
   slots: Type.Array(Type.Object({ server: ServerName, path: AbsolutePath })),
 });
 export type AddedDisksView = Static<typeof AddedDisksView>;
+
+const smartSeverities = {
+  passed: 'good',
+  warning: 'warning',
+  failing: 'critical',
+  asleep: 'quiet',
+  unknown: 'quiet',
+} as const;
 
 interface ServerDisk {
   readonly server: ClusterServer;
@@ -71,6 +83,9 @@ export function viewDisk({ server, disk }: ServerDisk, cluster: Cluster): DiskVi
     sentence: disk.sentence,
     ...content,
     smart: disk.smart ?? null,
+    standing: disk.smart
+      ? ifFresh(server.isFresh, standing(disk.smart.health, smartSeverities[disk.smart.health]))
+      : null,
     isFresh: server.isFresh,
   };
 }

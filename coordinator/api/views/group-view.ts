@@ -1,13 +1,16 @@
 // The leader and its followers as the API returns them, PURE.
+
 import { type Static, Type } from 'typebox';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { CoordinatorGroup, GroupMember } from '../../core/cluster/coordinator-group.ts';
 import { Count } from './page.ts';
+import { Standing, standing } from './standing.ts';
 
 export const MemberView = Type.Object({
   name: Type.String(),
   /** `stuck`: online, but it cannot apply changes. `unknown`: no majority answers. */
   state: OneOf(['leader', 'follower', 'stuck', 'offline', 'unknown']),
+  standing: Standing,
   /** The number of changes that its database lacks. */
   lag: Nullable(Count),
   version: Nullable(Type.String()),
@@ -30,9 +33,11 @@ export function viewGroup({ self, leader, members }: CoordinatorGroup): GroupVie
     answeredBy: self,
     members: members.map((member) => {
       const { name, lag, version, api } = member;
+      const state = name === leader ? 'leader' : stateOf(member);
       return {
         name,
-        state: name === leader ? 'leader' : stateOf(member),
+        state,
+        standing: standing(state, severities[state]),
         lag,
         version,
         ...(api && { url: api.url }),
@@ -40,6 +45,14 @@ export function viewGroup({ self, leader, members }: CoordinatorGroup): GroupVie
     }),
   };
 }
+
+const severities = {
+  leader: 'good',
+  follower: 'quiet',
+  stuck: 'warning',
+  offline: 'critical',
+  unknown: 'quiet',
+} as const;
 
 function stateOf({ isOnline, problem }: GroupMember): MemberView['state'] {
   if (isOnline === null) return 'unknown';

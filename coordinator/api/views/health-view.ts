@@ -20,12 +20,14 @@ import { countStates } from './brick-view.ts';
 import { GroupView, viewGroup } from './group-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
 import { Count, keyOfParts } from './page.ts';
+import { Standing, standing, withFindings, withNote } from './standing.ts';
 
 /** The response has only this many findings. `/v1/findings` returns all of them. */
 const shownFindings = 50;
 
 export const HealthView = Type.Object({
   status: OneOf(['ok', 'warning', 'critical']),
+  standing: Standing,
   /** One sentence. */
   summary: Type.String(),
   /** Most severe first, at most 50, without muted ones. The first causes of each code are preferred. `counts` includes all findings that are not muted. */
@@ -79,8 +81,10 @@ export function viewHealth(current: Current): HealthView {
       .values()
       .map((server) => whyVolumesUnknown(cluster, server))
       .find((why) => why !== null) ?? whyNoneKnown(cluster);
+  const status = health === 'ok' && (knowsNothing || awaited.length > 0) ? 'warning' : health;
   return {
-    status: health === 'ok' && (knowsNothing || awaited.length > 0) ? 'warning' : health,
+    status,
+    standing: clusterStanding(current, status, counts),
     summary: knowsNothing ? 'No agent has reported yet.' : summarize(counts, findings[0], awaited, cluster),
     ...(awaited.length > 0 && { awaitedServers: awaited.slice(0, shownFindings) }),
     findings: findings.filter((finding) => shown.has(finding)),
@@ -91,6 +95,22 @@ export function viewHealth(current: Current): HealthView {
     asOf: current.now,
     epoch: current.state.epoch,
   };
+}
+
+const statusWords = { ok: 'Healthy', warning: 'Warning', critical: 'Critical' } as const;
+
+function clusterStanding(
+  { state, findings }: Current,
+  status: HealthView['status'],
+  counts: HealthView['counts'],
+): Standing {
+  // Without findings, the health is only a warning because no server is online, or some are awaited.
+  const isUnknown = status !== 'ok' && counts.findings.critical + counts.findings.warning === 0;
+  const unknown = counts.servers.fresh === 0 ? 'No data' : 'Waiting for servers';
+  const base = standing(isUnknown ? unknown : statusWords[status], status === 'ok' ? 'good' : status);
+  const { maintenance } = state.intent;
+  const unexpected = findings.filter(({ expected }) => expected === undefined);
+  return withFindings(maintenance === undefined ? base : withNote(base, 'maintenance', 'busy'), unexpected);
 }
 
 /** Without its cache, the coordinator knows them only as peers of others. The absence of a server in maintenance is no surprise. */

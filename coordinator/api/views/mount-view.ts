@@ -1,5 +1,6 @@
 // Mounts of volumes as the API returns them, PURE: the declared mounts of a host with their reported state, and its other Gluster mounts,
 // including those of fstab that are missing.
+
 import { type Static, Type } from 'typebox';
 import type { MountsState } from '../../../shared/model/configuration/configuration-state.ts';
 import { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
@@ -8,12 +9,14 @@ import { mountAnswers, mountStates } from '../../../shared/model/report/mount-wo
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterServer } from '../../core/cluster/cluster.ts';
+import { ifFresh, Standing, standing } from './standing.ts';
 
 const { mended } = GlusterMount.properties;
 
 export const MountView = Type.Object({
   machine: ServerName,
   at: AbsolutePath,
+  standing: Standing,
   /** Null if the volume is unknown. */
   volume: Nullable(Type.String()),
   /** Null for mounts that Mortar does not manage. */
@@ -48,7 +51,7 @@ export function viewMounts({ name, isFresh, state }: ClusterServer): MountView[]
     const [found, declared] = [mounted.get(at), own.get(at)];
     const line = found === undefined ? unmounted.get(at) : undefined;
     const remark = found?.isSlow ? 'it responds slowly' : line && 'it is in /etc/fstab, but not mounted';
-    return {
+    const view = {
       machine: name,
       at: at as AbsolutePath,
       volume: found?.volume ?? declared?.volume ?? line?.volume ?? null,
@@ -61,5 +64,13 @@ export function viewMounts({ name, isFresh, state }: ClusterServer): MountView[]
       mended: found?.mended ?? null,
       isFresh,
     };
+    return { ...view, standing: mountStanding(view) };
   });
+}
+
+function mountStanding({ state, answer, reason, since, isFresh }: Omit<MountView, 'standing'>): Standing {
+  const word = state === 'leaving' ? state : (answer ?? state ?? 'unmounted');
+  const isBroken = answer !== null && answer !== 'answers';
+  const severity = isBroken ? 'critical' : word === 'answers' && reason === null ? 'good' : 'warning';
+  return ifFresh(isFresh, standing(word, severity, { since, reason }));
 }

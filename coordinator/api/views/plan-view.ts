@@ -1,4 +1,5 @@
 // A plan as the API returns it, PURE: its goal and progress. The full view adds the steps, all slots considered, and the journal.
+
 import { type Static, Type } from 'typebox';
 import { FindingName } from '../../../shared/model/findings/finding.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
@@ -16,6 +17,8 @@ import type { Current } from '../../loop/current.ts';
 import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
+import { describeEffect, foreseeWaits, planStanding } from './plan-standing.ts';
+import { Standing } from './standing.ts';
 
 const { id, hash, writtenAt, reasons, risks, stakes, candidates, before, after, copysets, scatterWidth } =
   Plan.properties;
@@ -31,6 +34,11 @@ const summary = {
   /** The finding that it repairs. Missing for other goals. */
   finding: Type.Optional(FindingName),
   status,
+  standing: Standing,
+  /** Such as `adds 7.8 TiB with 3 bricks`. Null if it neither changes the size nor moves files. */
+  effect: Nullable(Type.String()),
+  /** For a proposal: what it will still wait for after its approval. */
+  waits: Type.Array(Type.String()),
   /** Identifies the content for an approval: the same steps and losses for the same goal have the same hash. */
   hash,
   writtenAt,
@@ -105,6 +113,8 @@ export const PreviewView = Type.Object({
   timeToFull: Type.Object({ beforeMs: Amount, afterMs: Amount }),
   /** One line for each step of the plan. */
   descriptions: Type.Array(Type.String()),
+  /** What the plan will still wait for after its approval. */
+  waits: Type.Array(Type.String()),
   /** The stored plan, if the request was to create it. */
   proposed: Nullable(PlanSummary),
   /** For a repair: what it has found, and what can be chosen. */
@@ -120,7 +130,8 @@ export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {
 }
 
 /** Returns a plan without its steps. */
-export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, cluster }: Seen): PlanSummary {
+export function summarizePlan(record: PlanRecord, { state, cluster }: Seen): PlanSummary {
+  const { plan, steps } = record;
   const count = (wanted: StepProgress['status']) => steps.filter((step) => step.status === wanted).length;
   return {
     id: plan.id,
@@ -138,6 +149,9 @@ export function summarizePlan({ plan, steps, ...record }: PlanRecord, { state, c
     copysets: plan.copysets,
     scatterWidth: plan.scatterWidth,
     status: record.status,
+    standing: planStanding(record),
+    effect: describeEffect(plan),
+    waits: record.status === 'proposed' ? foreseeWaits(plan, { state, cluster }) : [],
     approvedBy: record.approvedBy,
     startedAt: record.startedAt,
     endedAt: record.endedAt,
@@ -164,6 +178,7 @@ export function viewPreview(
     plan: shown && withCurrentRisks(shown, seen.cluster, seen.state),
     timeToFull: { ...timeToFull },
     descriptions: shown === null ? [] : shown.steps.map(describeStep),
+    waits: shown === null ? [] : foreseeWaits(shown, seen),
     proposed: stored && summarizePlan(stored, seen),
     ...(guidance && { guidance }),
   };

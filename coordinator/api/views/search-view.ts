@@ -1,6 +1,8 @@
 // Search over everything with a name, PURE: servers, volumes, shares, plans, bricks and findings. The list of names lets the dashboard link
 // them in texts.
+
 import { type Static, Type } from 'typebox';
+import { describeGoal } from '../../../shared/model/plan/goal.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
 import { brickSpec } from '../../core/cluster/cluster.ts';
 import type { Current } from '../../loop/current.ts';
@@ -26,7 +28,7 @@ export const SearchView = Type.Object({
     Type.Object({
       kind: OneOf(hitKinds),
       name: Type.String(),
-      /** The volume of a brick, or the code of a finding. Null for others. */
+      /** The volume of a brick, the purpose of a plan, or the code of a finding. Null for others. */
       of: Type.Union([Type.String(), Type.Null()]),
     }),
   ),
@@ -69,6 +71,6 @@ function* hitsIn({ state, cluster, findings }: Current): Generator<Hit> {
   }
   for (const { name } of cluster.servers) yield { kind: 'server', name, of: null };
   for (const { name } of state.shares) yield { kind: 'share', name, of: null };
-  for (const name of state.plans.keys()) yield { kind: 'plan', name, of: null };
+  for (const [name, { plan }] of state.plans) yield { kind: 'plan', name, of: describeGoal(plan.goal) };
   for (const { code, sentence } of findings) yield { kind: 'finding', name: sentence, of: code };
 }

@@ -1,6 +1,7 @@
 // A server as the API returns it, PURE: its reported state and the age of each part.
 
 import { type Static, Type } from 'typebox';
+import { memoize } from '../../../shared/lib/memoize.ts';
 import { PeerUuid, ServerName, Zone } from '../../../shared/model/names.ts';
 import type { Brick } from '../../../shared/model/report/brick.ts';
 import { Filesystem, isSilent, SilentFilesystem } from '../../../shared/model/report/filesystem.ts';
@@ -13,11 +14,12 @@ import type { ClusterServer } from '../../core/cluster/cluster.ts';
 import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/space/server-space.ts';
-import { noTrouble, type Trouble } from '../../core/health/trouble-by-server.ts';
+import { noTrouble, serverIn, type Trouble } from '../../core/health/trouble-by-server.ts';
 import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
 import { SlotView, viewSlots } from './slot-view.ts';
+import { Standing, standing, withFindings, withNote } from './standing.ts';
 import { ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
 const sectionNames = Object.keys(sectionValues) as SectionName[];
@@ -44,6 +46,7 @@ export const SpaceView = Type.Object({
 
 const summary = {
   name: ServerName,
+  standing: Standing,
   /** A client only mounts volumes: it has no glusterd, slots or bricks. */
   role: OneOf(roles),
   /** The location, outermost name first: `dc1/rack2`. */
@@ -93,9 +96,10 @@ export type ServerView = Static<typeof ServerView>;
 /** Returns one entry of the list of servers. `trouble` are the findings about the server. */
 export function summarizeServer(
   server: ClusterServer,
-  { cluster, now }: Current,
+  current: Current,
   trouble: Trouble = noTrouble,
 ): ServerSummary {
+  const { cluster, now } = current;
   const { name, isFresh, gluster, state } = server;
   const { report, reportAt, beatAt } = state;
   const reportAgeMs = Math.max(0, now - reportAt);
@@ -104,6 +108,7 @@ export function summarizeServer(
   const thinPools = viewThinPools(server);
   return {
     name,
+    standing: serverStanding(server, current),
     role: server.role,
     zone: server.zone,
     tags: [...server.tags],
@@ -130,6 +135,31 @@ export function summarizeServer(
     findings: trouble,
     failedSections: sectionNames.filter((section) => hasFailed(report.sections[section])),
   };
+}
+
+const findingsByServer = memoize((findings: Current['findings']) =>
+  Map.groupBy(findings, ({ subject }) => serverIn(subject)),
+);
+
+export function serverStanding(
+  { name, isFresh, state: { reportAt, beatAt } }: ClusterServer,
+  { state, findings }: Current,
+): Standing {
+  const word = isFresh ? 'online' : 'offline';
+  const own = findingsByServer(findings).get(name) ?? [];
+  const { maintenance } = state.intent;
+  if (maintenance?.server === name) {
+    const planned = standing(word, 'busy', {
+      since: maintenance.startedAt,
+      reason: maintenance.reason ?? 'no reason was given',
+    });
+    const unexpected = own.filter(({ expected }) => expected === undefined);
+    return withFindings(withNote(planned, 'maintenance', 'busy'), unexpected);
+  }
+  if (isFresh) return withFindings(standing(word, 'good'), own);
+  // The other findings follow from the outage.
+  const muted = own.filter(({ mutedUntil }) => mutedUntil !== null);
+  return withFindings(standing(word, 'critical', { since: Math.max(reportAt, beatAt ?? 0) }), muted);
 }
 
 export function viewServer(server: ClusterServer, current: Current, trouble?: Trouble): ServerView {

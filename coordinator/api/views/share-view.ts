@@ -10,7 +10,7 @@ import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { filesOfShare, Share, type ShareName, squashedId } from '../../../shared/model/share/share.ts';
 import { admits } from '../../core/clients/share-access.ts';
-import { serverNamed } from '../../core/cluster/cluster.ts';
+import { type ClusterVolume, serverNamed } from '../../core/cluster/cluster.ts';
 import { shareUseOf } from '../../core/cluster/space/share-use.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { wantedContent } from '../../core/configuration/compile-bundles.ts';
@@ -25,12 +25,15 @@ import { FullAt, shareFullAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { S3View, viewS3 } from './s3-view.ts';
+import { Standing, standing, withNote } from './standing.ts';
+import { availabilityOf } from './volume-standing.ts';
 
 const { name, volume, allow, nfs } = Share.properties;
 
 export const ShareView = Type.Object({
   name,
   volume,
+  standing: Standing,
   allow,
   nfs,
   rootSquash: Type.Boolean({ description: 'Whether root on an NFS client is the user 65534.' }),
@@ -100,7 +103,7 @@ export function viewShares(current: Current): ShareView[] {
     const isReady = real !== undefined && use?.limitBytes === share.size && admits(real, share);
     const { size, keys, owner = null, ...settings } = share;
     const nfs = share.nfs && state.declaration !== null ? nfsMount(state.declaration.cluster, share) : null;
-    return {
+    const view = {
       ...settings,
       owner,
       sizeBytes: size,
@@ -118,7 +121,27 @@ export function viewShares(current: Current): ShareView[] {
       nfsRoot: share.nfs ? describeRoot(share) : null,
       s3: keys === undefined ? null : viewS3(current, share, keys),
     };
+    return { ...view, standing: shareStanding(view, real) };
   });
+}
+
+/** A share is no better than its volume and its gateways. */
+export function shareStanding(
+  share: Omit<ShareView, 'standing'>,
+  volume: ClusterVolume | undefined,
+): Standing {
+  const { state, reason, nfsProblem, s3, usedBytes, sizeBytes } = share;
+  if (state !== 'ready') return standing(state, state === 'failed' ? 'critical' : 'busy', { reason });
+  const { word, severity } = volume === undefined ? standing('unknown', 'quiet') : availabilityOf(volume);
+  if (word !== 'online' && word !== 'degraded')
+    return standing(word, severity, { reason: `the state of its volume ${share.volume} is: ${word}` });
+  const troubles = [
+    word === 'degraded' && 'degraded',
+    usedBytes !== null && usedBytes >= sizeBytes && 'full',
+    nfsProblem !== null && 'no NFS',
+    s3?.problem != null && 'no S3',
+  ].filter((note) => note !== false);
+  return troubles.reduce((all, note) => withNote(all, note, 'warning'), standing(state, 'good'));
 }
 
 function describeRoot({ name, rootSquash, owner = '0' }: Share): string {

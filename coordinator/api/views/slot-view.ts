@@ -17,6 +17,7 @@ import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
+import { Standing, standing } from './standing.ts';
 
 const { path, mountPoint, tags, problem, keepFreePercent } = Slot.properties;
 
@@ -24,6 +25,7 @@ export const SlotView = Type.Object({
   server: ServerName,
   path,
   mountPoint,
+  standing: Standing,
   /** Tags of the slot and its server. */
   tags,
   /** Why no brick can be placed here. Null if the slot is usable. */
@@ -60,6 +62,7 @@ export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Cur
   const volumes = new Map(cluster.volumes.map(({ volume }) => [volume.name, volume]));
   return slots.map((slot) => ({
     ...viewSlot(slot),
+    standing: slotStanding(slot),
     serials: serialsOf(slot, cluster),
     reservedBytes: reserveOn(slot, volumes),
     planned: (planned.get(keyOf({ server: slot.server, mountPoint: slot.slot.mountPoint })) ?? []).map(
@@ -70,6 +73,15 @@ export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Cur
 
 const keyOf = ({ server, mountPoint }: Pick<Reservation, 'server' | 'mountPoint'>) =>
   `${server} ${mountPoint}`;
+
+function slotStanding({ slot: { problem, disk }, isFresh }: ClusterSlot): Standing {
+  if (problem !== null) return standing('unusable', 'warning', { reason: problem.sentence });
+  if (!isFresh) return standing('stale', 'quiet');
+  if (disk?.state !== 'blank') return standing('ok', 'good');
+  return standing('blank', 'quiet', {
+    reason: `blank disk ${disk.device}, to be formatted for its first brick`,
+  });
+}
 
 function serialsOf({ server: name, slot }: ClusterSlot, cluster: Cluster): string[] {
   const server = serverNamed(cluster, name);

@@ -29,6 +29,8 @@ import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
 import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
 import { ReplicaView, viewReplicas } from './session-view.ts';
+import { Standing } from './standing.ts';
+import { growthStanding, isFull, volumeStanding } from './volume-standing.ts';
 
 const { id, name, kind, status, replicaCount, arbiterCount, disperseCount, redundancyCount } =
   Volume.properties;
@@ -74,6 +76,11 @@ const summary = {
   name,
   kind,
   status,
+  standing: Standing,
+  /** The state of its expansion, by `decision`. */
+  growthStanding: Nullable(Standing),
+  /** Whether the finding `volume-full` exists. */
+  isFull: Type.Boolean(),
   shape: Type.Object({
     subvolumes: Count,
     bricks: Count,
@@ -162,11 +169,17 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
   const policy = policyOf(state, volume.name);
   const fullAt = outOfSpaceAt(current, cluster);
   const critical = criticalByVolume(current.findings, current.cluster).get(volume.name);
+  const hasNoRoom = isFull(current, cluster);
+  const filled = hasNoRoom ? [] : filledSubvolumes({ state, policy, volume: cluster }, now);
   return {
     id: volume.id,
     name: volume.name,
     kind: volume.kind,
     status: volume.status,
+    standing: volumeStanding(current, cluster),
+    growthStanding:
+      decision && growthStanding(decision, volume.status === 'started' && critical === undefined),
+    isFull: hasNoRoom,
     shape: {
       subvolumes: subvolumes.length,
       bricks: volume.bricks.length,
@@ -183,9 +196,7 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
       .map(({ freePercent }) => (freePercent === null ? null : Math.round(1_000 - 10 * freePercent) / 10)),
     fullAt,
     outOfSpaceAt: fullAt,
-    filledSubvolumes: filledSubvolumes({ state, policy, volume: cluster }, now).map(
-      ({ subvolume }) => subvolume.index,
-    ),
+    filledSubvolumes: filled.map(({ subvolume }) => subvolume.index),
     lastExpansion: viewLastExpansion(state, cluster),
     bricksUp: countStates(bricksOf(cluster)),
     condition: conditionOf(cluster),

@@ -1,10 +1,9 @@
 // `mortar audit`: shows requested changes with their caller and result, newest last as in a log.
-import type { AuditView } from '../../api/views/audit-view.ts';
+import type { AuditEntry } from '../../columns/access.ts';
+import { auditFields } from '../../columns/access.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { type Period, readLog, withPeriod } from '../read-log.ts';
-
-type AuditEntry = AuditView['items'][number];
 
 export function addAuditCommand(program: MortarCommand): void {
   withPeriod(program.listCommand('audit', 'Show the audit log of API changes')).apiAction(
@@ -17,15 +16,7 @@ export function addAuditCommand(program: MortarCommand): void {
 }
 
 const auditList: List<AuditEntry> = {
-  fields: [
-    { title: 'WHEN', kind: 'time', value: ({ at }) => at },
-    { title: 'CALLER', names: 'item', value: ({ who }) => who },
-    { title: 'FROM', value: ({ address }) => address ?? 'this host' },
-    { title: 'REQUEST', isText: true, value: ({ method, path }) => `${method} ${path}` },
-    { title: 'STATUS', kind: 'code', value: ({ status }) => status },
-    { title: 'ERROR', isText: true, value: ({ problem }) => problem },
-    { title: 'CHANGES', isText: true, isWide: true, value: ({ changes }) => changes?.join(', ') ?? null },
-  ],
+  fields: auditFields,
   isLog: true,
   empty: 'No changes recorded.\n',
 };

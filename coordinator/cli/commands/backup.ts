@@ -1,7 +1,7 @@
 // `mortar backup`: saves the coordinator's own data.
 import type { BackupView } from '../../api/routes/backups.ts';
+import { size } from '../../columns/wording.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { size } from '../wording.ts';
 
 export function addBackupCommand(program: MortarCommand): void {
   program.apiCommand('backup', 'Back up policies, plans, journal and keys').apiAction(async (run) => {

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import { describePart, driftWords } from '../../../shared/model/configuration/describe-part.ts';
 import { partKinds } from '../../../shared/model/configuration/part-kinds.ts';
 import type { ConfigurationView, DifferencesView } from '../../api/views/configuration-view.ts';
+import { labelOf } from '../../columns/field.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
 
@@ -25,17 +26,17 @@ export function addConfigCommands(program: MortarCommand): void {
 }
 
 function renderConfiguration(configuration: ConfigurationView): string {
-  const { server, wanted, taken, isTaken, behindMs, differences } = configuration;
+  const { server, wanted, standing, parts: known, behindMs, differences } = configuration;
   if (wanted === null) return `${server} is not declared: it receives no configuration.\n`;
   const { generation, content } = wanted;
   const since = behindMs === null ? '' : ` for ${formatDuration(Math.max(1000, behindMs))}`;
-  const state = isTaken === true ? 'applied' : isTaken === false ? `pending${since}` : 'status unknown';
-  const head = `${server}: generation ${generation}, ${state}; manual changes are ${driftWords[content.drift]}\n`;
+  const head = `${server}: generation ${generation}, ${labelOf(standing)}${since}; manual changes are ${driftWords[content.drift]}\n`;
   const parts = partKinds.map((kind) => {
     const part = describePart(kind, content);
     if (part === null) return '';
     const { title, details } = part;
-    return `${title}: ${taken?.parts[kind]?.state ?? 'unknown'}\n${details.map((line) => `  ${printable(line)}\n`).join('')}`;
+    const own = known.find((each) => each.kind === kind)?.standing;
+    return `${title}: ${own === undefined ? 'unknown' : labelOf(own)}\n${details.map((line) => `  ${printable(line)}\n`).join('')}`;
   });
   return `${head}${parts.join('')}${sentencesOf(differences)}`;
 }

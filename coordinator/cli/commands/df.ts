@@ -5,7 +5,9 @@ import type { CapacityView } from '../../api/views/capacity-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { SlotView } from '../../api/views/slot-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
-import { freeField, type List, usageField } from '../list/list.ts';
+import { freeField, usageField } from '../../columns/field.ts';
+import { freePercentOf } from '../../columns/wording.ts';
+import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 
 /** Sizes are null if any part is unknown. */
@@ -84,8 +86,6 @@ function slotsOf(name: string, kind: Capacity['kind'], slots: readonly SlotView[
 
 const usedBytes = ({ sizeBytes, freeBytes }: Capacity): number | null =>
   sizeBytes === null || freeBytes === null ? null : sizeBytes - freeBytes;
-const freePercent = ({ sizeBytes, freeBytes }: Capacity): number | null =>
-  !sizeBytes || freeBytes === null ? null : (100 * freeBytes) / sizeBytes;
 
 const capacityList: List<Capacity> = {
   fields: [
@@ -99,7 +99,7 @@ const capacityList: List<Capacity> = {
     { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
     { title: 'USED', kind: 'bytes', value: usedBytes, whole: ({ sizeBytes }) => sizeBytes },
     freeField,
-    usageField('USE', freePercent),
+    usageField('USE', freePercentOf),
     {
       title: 'FREE SLOTS',
       kind: 'count',

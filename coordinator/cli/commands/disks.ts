@@ -1,5 +1,6 @@
 // `mortar disks [SERVER]`: lists disks with their use and health.
 import type { DiskView } from '../../api/views/disk-view.ts';
+import { diskFields } from '../../columns/places.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { warn } from '../terminal.ts';
@@ -24,50 +25,11 @@ export function addDiskList(parent: MortarCommand, name = 'disks'): void {
 }
 
 const diskList: List<DiskView> = {
-  fields: [
-    { title: 'SERVER', names: 'server', canShrink: true, value: ({ server }) => server },
-    { title: 'DEVICE', names: 'item', value: ({ device }) => device },
-    { title: 'SERIAL', names: 'item', canShrink: true, value: ({ serial }) => serial },
-    { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
-    {
-      title: 'USE',
-      words: ['system', 'bricks', 'slot', 'blank', 'other', 'unknown'],
-      value: ({ use }) => use,
-    },
-    {
-      title: 'SMART',
-      words: ['passed', 'warning', 'failing', 'asleep', 'unknown'],
-      value: ({ smart }) => smart?.health ?? null,
-    },
-    {
-      title: 'SLOTS',
-      names: 'item',
-      canShrink: true,
-      canDrop: true,
-      value: ({ slots }) => slots.join(', ') || null,
-    },
-    {
-      title: 'VOLUMES',
-      names: 'volume',
-      canShrink: true,
-      canDrop: true,
-      value: ({ volumes }) => volumes.join(', ') || null,
-    },
-    { title: 'NOTE', isText: true, value: noteOn },
-  ],
+  fields: diskFields,
   name: ({ server, device }) => `${server}:${device}`,
   sort: 'server,device',
   empty: 'No known disks.\n',
 };
-
-function noteOn({ isFresh, use, sentence, smart }: DiskView): string | null {
-  const notes = [
-    !isFresh && 'the server is offline',
-    (use === 'other' || use === 'unknown') && sentence,
-    smart?.detail,
-  ];
-  return notes.filter(Boolean).join('; ') || null;
-}
 
 function renderFooter(disks: readonly DiskView[]): string {
   const hasBlank = disks.some(({ use }) => use === 'blank');

@@ -3,11 +3,11 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import type { FindingKind } from '../../../shared/model/findings/catalogue/finding-kind.ts';
-import type { FindingCode, FindingName, ListedFinding } from '../../../shared/model/findings/finding.ts';
+import type { FindingCode, ListedFinding } from '../../../shared/model/findings/finding.ts';
 import { longestMuteMs } from '../../../shared/model/findings/longest-mute.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
 import { writeRemedy } from '../../../shared/model/findings/remedy.ts';
-import { severities } from '../../../shared/model/findings/severity.ts';
+import { findingFields, findingNamesOf, muteFields } from '../../columns/findings.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { readDuration } from '../read-option.ts';
@@ -85,19 +85,7 @@ function describeMute(mute: Mute): string {
 }
 
 export const findingList: List<ListedFinding> = {
-  fields: [
-    { title: 'SEVERITY', words: severities, isRanked: true, value: ({ severity }) => severity },
-    { title: 'CODE', names: 'code', value: ({ code }) => code },
-    { title: 'SUBJECT', names: 'subject', canShrink: true, value: ({ subject }) => subject },
-    { title: 'SINCE', kind: 'time', value: ({ since }) => since },
-    { title: 'MUTED UNTIL', kind: 'time', canDrop: true, value: ({ mutedUntil }) => mutedUntil },
-    {
-      title: 'MESSAGE',
-      isText: true,
-      value: ({ sentence, causedBy }) =>
-        causedBy === undefined ? sentence : `${sentence} (caused by ${namesOf(causedBy)})`,
-    },
-  ],
+  fields: findingFields,
   name: ({ code, subject }) => `${code} ${printable(subject)}`,
   empty: 'No findings.\n',
 };
@@ -128,7 +116,7 @@ function renderInFull(findings: readonly ListedFinding[]): string {
       }) => {
         const muted = mutedUntil === null ? '' : `, muted until ${atTime(mutedUntil)}`;
         const head = `${severity} ${code} ${printable(subject)}, since ${atTime(since)}${muted}`;
-        const origin = causedBy === undefined ? '' : `  Caused by: ${namesOf(causedBy)}\n`;
+        const origin = causedBy === undefined ? '' : `  Caused by: ${printable(findingNamesOf(causedBy))}\n`;
         const advice = `  Cause: ${cause}\n${renderRemedy(remedy, 'Remedy: ')}`;
         return `${head}\n  ${printable(sentence)}\n${origin}${advice}${renderConsequences(consequences)}`;
       },
@@ -136,17 +124,7 @@ function renderInFull(findings: readonly ListedFinding[]): string {
     .join('\n');
 }
 
-function namesOf(findings: readonly FindingName[]): string {
-  return findings.map(({ code, subject }) => `${code} ${printable(subject)}`).join(', ');
-}
-
 const muteList: List<Mute> = {
-  fields: [
-    { title: 'CODE', names: 'code', value: ({ code }) => code },
-    { title: 'SUBJECT', names: 'item', canShrink: true, value: ({ subject }) => subject ?? 'all' },
-    { title: 'EXPIRES', kind: 'time', value: ({ until }) => until },
-    { title: 'CREATED BY', names: 'item', value: ({ by }) => by },
-    { title: 'REASON', isText: true, value: ({ reason }) => reason },
-  ],
+  fields: muteFields,
   empty: 'No muted findings.\n',
 };

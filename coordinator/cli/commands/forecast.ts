@@ -1,9 +1,9 @@
 // `mortar forecast VOLUME`: shows when each subvolume and each share will be full, with a range, and its growth rate.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { ForecastView } from '../../api/views/forecast-view.ts';
+import { ordinal, size } from '../../columns/wording.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderTable } from '../table.ts';
-import { ordinal, size } from '../wording.ts';
 
 export function addForecastCommand(program: MortarCommand): void {
   const summary = 'Show when a volume and its shares will be full';

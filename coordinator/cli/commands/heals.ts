@@ -1,9 +1,8 @@
 // `mortar heals [VOLUME]`: shows the backlog of each brick, whether it shrinks, and the oldest entries with why they wait.
-import { formatDuration } from '../../../shared/lib/duration.ts';
-import { describeTrend } from '../../../shared/model/report/heal-reasons.ts';
 import type { HealView } from '../../api/views/heal-view.ts';
+import { backlogFields, healFields } from '../../columns/volumes.ts';
+import { renderList } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { renderTable } from '../table.ts';
 
 export function addHealsCommand(program: MortarCommand): void {
   program
@@ -21,38 +20,11 @@ export function addHealsCommand(program: MortarCommand): void {
 
 function renderHeals(heals: HealView, isOfCluster: boolean, width: number | null): string {
   const { volume, bricks, entries } = heals;
-  const backlog = renderTable(
-    [
-      { title: 'VOLUME' },
-      { title: 'BRICK', canShrink: true },
-      { title: 'PENDING', align: 'right' },
-      { title: 'TREND' },
-    ],
-    bricks.map(({ brick, pending, changePerMinute }) => [
-      volume,
-      brick,
-      String(pending ?? 'unknown'),
-      describeTrend(changePerMinute),
-    ]),
-    width,
-  );
-  const oldest = renderTable(
-    [
-      { title: 'PATH', canShrink: true },
-      { title: 'WAITING', align: 'right' },
-      { title: 'REASON', isText: true },
-    ],
-    entries.map(({ path, since, sentence }) => [
-      path,
-      formatDuration(Math.max(0, Date.now() - since)),
-      sentence,
-    ]),
-    width,
-  );
+  const fields = [{ title: 'VOLUME', value: () => volume }, ...backlogFields];
+  const backlog = renderList({ fields, empty: '' }, bricks, width);
+  const oldest = renderList({ fields: healFields, empty: '' }, entries, width);
   const advice = adviceFor(heals, isOfCluster).map((line) => `${line}\n`);
-  return [backlog, entries.length > 0 ? oldest : '', advice.join('')]
-    .filter((part) => part !== '')
-    .join('\n');
+  return [backlog, oldest, advice.join('')].filter((part) => part !== '').join('\n');
 }
 
 function adviceFor(

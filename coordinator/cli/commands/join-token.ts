@@ -6,6 +6,7 @@ import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { longestTtlSeconds } from '../../../shared/model/access-roles.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
+import { joinTokenFields } from '../../columns/access.ts';
 import { everydayHelp } from '../everyday-help.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -84,12 +85,6 @@ Then admit the others: mortar server confirm --all
 }
 
 const joinTokenList: List<JoinTokenView> = {
-  fields: [
-    { title: 'ID', names: 'item', value: ({ id }) => id },
-    { title: 'SERVER', names: 'item', value: ({ server }) => server ?? 'any new server' },
-    { title: 'USES LEFT', kind: 'code', value: ({ usesLeft }) => usesLeft },
-    { title: 'EXPIRES', kind: 'time', value: ({ expiresAt }) => expiresAt },
-    { title: 'CREATED BY', names: 'item', canShrink: true, value: ({ madeBy }) => madeBy },
-  ],
+  fields: joinTokenFields,
   empty: 'No join tokens. To create one: mortar join-token create\n',
 };

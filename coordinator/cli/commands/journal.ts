@@ -2,8 +2,8 @@
 import type { OptionValues } from 'commander';
 import { atTime } from '../../../shared/lib/time.ts';
 import { endOfFinding } from '../../../shared/model/findings/end-of-finding.ts';
-import { journalEvents } from '../../../shared/model/plan/journal-events.ts';
 import type { JournalView } from '../../api/views/journal-view.ts';
+import { journalFields } from '../../columns/plans.ts';
 import { pageLimit } from '../client.ts';
 import { foldChores } from '../fold-chores.ts';
 import type { List } from '../list/list.ts';
@@ -63,13 +63,7 @@ function wantsEachEntry({
 }
 
 export const journalList: List<JournalEntry> = {
-  fields: [
-    { title: 'WHEN', kind: 'time', value: ({ at }) => at },
-    { title: 'EVENT', words: journalEvents, value: ({ event }) => event },
-    { title: 'VOLUME', names: 'volume', canDrop: true, value: ({ volume }) => volume },
-    { title: 'SERVER', names: 'server', canDrop: true, value: ({ server }) => server },
-    { title: 'MESSAGE', isText: true, value: ({ message }) => message },
-  ],
+  fields: journalFields,
   isLog: true,
   empty: 'No matching events.\n',
 };

@@ -1,10 +1,10 @@
 // `mortar mesh`: shows the connectivity between servers. A small cluster has a table of all pairs, a large one only a list of problems.
 import { counted } from '../../../shared/lib/counted.ts';
 import type { MeshView, ObserverView, ReadingView } from '../../api/views/mesh-view.ts';
+import { ago } from '../../columns/wording.ts';
 import { compareNames } from '../list/choose.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable, renderTable } from '../table.ts';
-import { ago } from '../wording.ts';
 
 /** Each server takes three columns, so more do not fit into 100 characters. */
 const mostInMatrix = 24;

@@ -1,6 +1,6 @@
 // `mortar mounts`: lists the mounts of volumes with their host and state.
-import { mountAnswers, mountStates } from '../../../shared/model/report/mount-words.ts';
 import type { MountView } from '../../api/views/mount-view.ts';
+import { mountFields } from '../../columns/places.ts';
 import type { Query } from '../client.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
@@ -15,23 +15,9 @@ export function addMountsCommand(program: MortarCommand): void {
     );
 }
 
-const stateWords = [...new Set([...mountAnswers, ...mountStates, 'unmounted', 'stale'])];
-
 export const mountList: List<MountView> = {
-  fields: [
-    { title: 'HOST', names: 'server', canShrink: true, value: ({ machine }) => machine },
-    { title: 'MOUNT POINT', names: 'item', canShrink: true, value: ({ at }) => at },
-    { title: 'VOLUME', names: 'volume', value: ({ volume }) => volume ?? '?' },
-    { title: 'STATE', words: stateWords, value: stateOf },
-    { title: 'MANAGED', words: ['yes', 'no'], value: ({ state }) => (state === null ? 'no' : 'yes') },
-    { title: 'REASON', isText: true, value: ({ reason }) => reason },
-  ],
+  fields: mountFields,
   name: ({ machine, at }) => `${machine}:${at}`,
   sort: 'host,mount-point',
   empty: 'No mounts.\n',
 };
-
-function stateOf({ state, answer, isFresh }: MountView): string {
-  const words = state === 'leaving' ? state : (answer ?? state ?? 'unmounted');
-  return isFresh ? words : `${words} (stale)`;
-}

@@ -1,5 +1,7 @@
 // `mortar notify list|test`: shows and tests the notification targets.
-import type { Notified, Tested } from '../../../shared/model/findings/notification.ts';
+import type { Tested } from '../../../shared/model/findings/notification.ts';
+import type { ListedTarget } from '../../api/views/notification-view.ts';
+import { targetFields } from '../../columns/findings.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { printable } from '../table.ts';
@@ -24,15 +26,8 @@ function describeTested({ name, problem }: Tested): string {
   return `${name}: ${problem === null ? 'delivered' : printable(problem)}\n`;
 }
 
-const notifiedList: List<Notified> = {
-  fields: [
-    { title: 'NAME', names: 'item', value: ({ name }) => name },
-    { title: 'ADDRESS', canShrink: true, value: ({ address }) => address },
-    { title: 'PENDING', kind: 'count', value: ({ waiting }) => waiting },
-    { title: 'LAST DELIVERED', kind: 'time', value: ({ deliveredAt }) => deliveredAt },
-    { title: 'FAILING SINCE', kind: 'time', value: ({ failingSince }) => failingSince },
-    { title: 'ERROR', isText: true, value: ({ problem }) => problem },
-  ],
+const notifiedList: List<ListedTarget> = {
+  fields: targetFields,
   empty:
     'No notification targets. To add one, use the dashboard or [notify] in /etc/mortar/coordinator.toml\n',
 };

@@ -4,14 +4,16 @@ import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
-import { type List, shareField } from '../list/list.ts';
+import { labelOf } from '../../columns/field.ts';
+import { growthOf, hasSizes, planFields } from '../../columns/plans.ts';
+import { gauge, ordinal, size } from '../../columns/wording.ts';
+import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderDetails } from '../render-guidance.ts';
 import { renderRisks } from '../render-risks.ts';
 import { renderStakes } from '../render-stakes.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
-import { gauge, ordinal, size } from '../wording.ts';
 import { renderBalance } from './balance.ts';
 import type { JournalEntry } from './journal.ts';
 
@@ -47,37 +49,13 @@ export function planPath(id: string): `/v1/plans/${string}` {
 }
 
 export const planList: List<PlanSummary> = {
-  fields: [
-    { title: 'PLAN', names: 'item', value: ({ id }) => id },
-    { title: 'PURPOSE', names: 'item', canShrink: true, value: ({ purpose }) => purpose },
-    { title: 'STATUS', words: planStatuses, shown: planWords, value: ({ status }) => status },
-    shareField('STEPS', ({ progress }) => [progress.done, progress.total]),
-    {
-      title: 'GROWTH',
-      kind: 'bytes',
-      canDrop: true,
-      value: ({ before, after }) => after.sizeBytes - before.sizeBytes,
-      text: (plan) => (hasSizes(plan) ? growthOf(plan) : '-'),
-    },
-    { title: 'CREATED', kind: 'time', canDrop: true, value: ({ writtenAt }) => writtenAt },
-    { title: 'MESSAGE', isText: true, value: ({ message }) => message },
-  ],
+  fields: planFields,
   empty: 'No plans.\n',
 };
 
 /** Returns a plan with its status in one line. */
-export function planLine({ id, status, purpose, ...plan }: PlanSummary): string {
-  return `${id}: ${planWords[status]} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})\n`;
-}
-
-/** Whether a plan records the size of a volume. Plans for a server or for a single disk do not. */
-export function hasSizes({ before, after }: Pick<PlanSummary, 'before' | 'after'>): boolean {
-  return before.bricks > 0 || after.bricks > 0;
-}
-
-/** Returns "1.0 GiB → 2.0 GiB". */
-export function growthOf({ before, after }: Pick<PlanSummary, 'before' | 'after'>): string {
-  return `${size(before.sizeBytes)} → ${size(after.sizeBytes)}`;
+export function planLine({ id, standing, purpose, ...plan }: PlanSummary): string {
+  return `${id}: ${labelOf(standing)} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})\n`;
 }
 
 /** Returns `step 8 is in progress: ` with its progress. */
@@ -99,10 +77,15 @@ export function progressOf({ files, bytes, pending, share, bytesPerSecond, timeL
 }
 
 /** Returns `stopping since 2026-11-21 10:00:00`. */
-function describeStatus({ status, stoppingSince }: PlanSummary): string {
+function describeStatus({ status, standing, stoppingSince }: PlanSummary): string {
   return status === 'stopping' && stoppingSince !== null
-    ? `${planWords[status]} since ${atTime(stoppingSince)}`
-    : planWords[status];
+    ? `${labelOf(standing)} since ${atTime(stoppingSince)}`
+    : labelOf(standing);
+}
+
+/** Returns what a plan will still wait for. */
+export function renderWaits(waits: readonly string[]): string {
+  return waits.map((wait) => `After the approval, ${printable(wait)}.\n`).join('');
 }
 
 function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
@@ -115,7 +98,7 @@ function describeApproval({ id, status, approvedBy, obstacle }: PlanView): strin
 
 function renderPlan(plan: PlanView, width: number | null): string {
   const head = [
-    `${plan.id}: ${plan.purpose}, ${describeStatus(plan)}${plan.message === null ? '' : ` (${plan.message})`}`,
+    `${plan.id}: ${plan.purpose}, ${describeStatus(plan)}${plan.standing.reason === null ? '' : ` (${plan.standing.reason})`}`,
     ...(hasSizes(plan)
       ? [`size: ${growthOf(plan)}, bricks: ${plan.before.bricks} → ${plan.after.bricks}`]
       : []),
@@ -146,7 +129,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
   const tables = [...renderDetails(plan.details, width), steps].join('\n');
   const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
-  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
+  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks)}${renderWaits(plan.waits)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {

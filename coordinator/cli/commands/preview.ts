@@ -6,6 +6,8 @@ import type { Verdict } from '../../../shared/model/policy/decision.ts';
 import { describeDecision, furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { BodyOf, PlanningPath } from '../../api/contract.ts';
 import type { PreviewView } from '../../api/views/plan-view.ts';
+import { growthOf, hasSizes } from '../../columns/plans.ts';
+import { describeSharing, ordinal } from '../../columns/wording.ts';
 import { renderCandidates } from '../candidates.ts';
 import { everydayHelp } from '../everyday-help.ts';
 import { followPlan } from '../follow-plan.ts';
@@ -15,9 +17,8 @@ import { renderRisks } from '../render-risks.ts';
 import { renderStakes } from '../render-stakes.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
-import { describeSharing, ordinal } from '../wording.ts';
 import { renderBalance } from './balance.ts';
-import { growthOf, hasSizes } from './plans.ts';
+import { renderWaits } from './plans.ts';
 
 interface PlanOptions {
   readonly dryRun?: true;
@@ -73,11 +74,8 @@ export function requestPlan(
 }
 
 /** Returns a decision with the reasons that its sentence does not name. */
-export function renderDecision(
-  decision: Omit<Verdict, 'volume'>,
-  criticalFinding?: { readonly code: string },
-): string {
-  return `${printable(describeDecision(decision, criticalFinding))}\n${renderReasons(decision)}`;
+export function renderDecision(decision: Omit<Verdict, 'volume'>, word?: string): string {
+  return `${printable(describeDecision(decision, word))}\n${renderReasons(decision)}`;
 }
 
 function renderReasons(decision: Omit<Verdict, 'volume'>): string {
@@ -100,6 +98,7 @@ export function renderPreview(preview: PreviewView, width: number | null, isWide
     proposed === null ? renderChoices(guidance?.choices) : '',
     renderStakes(plan?.stakes),
     renderRisks(plan?.risks),
+    renderWaits(preview.waits),
   ];
   if (proposed !== null) {
     const command = `mortar plan approve ${proposed.id} --hash ${proposed.hash}`;

@@ -6,13 +6,13 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { describeAspects, describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import type { ScrubView } from '../../api/views/scrub-view.ts';
+import { size } from '../../columns/wording.ts';
 import { everydayHelp } from '../everyday-help.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Progress } from '../progress-lines.ts';
 import type { Run } from '../run.ts';
 import { printable, renderTable } from '../table.ts';
-import { size } from '../wording.ts';
 
 interface Options {
   content?: boolean;

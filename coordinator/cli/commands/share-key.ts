@@ -1,5 +1,6 @@
 // `mortar share key create|list|revoke`: manages the keys of S3 and Swift clients.
 import type { NewShareKeyView, S3View } from '../../api/views/s3-view.ts';
+import { keyFields } from '../../columns/shares.ts';
 import { unbroken } from '../fold.ts';
 import { follow, waitByDefault } from '../follow.ts';
 import type { List } from '../list/list.ts';
@@ -63,11 +64,6 @@ function renderKey({ accessKey, secret, endpoint, commands }: NewShareKeyView): 
 }
 
 const keyList: List<S3View['keys'][number]> = {
-  fields: [
-    { title: 'NAME', names: 'item', value: ({ name }) => name },
-    { title: 'ACCESS KEY', names: 'item', value: ({ accessKey }) => accessKey },
-    { title: 'CREATED', kind: 'time', value: ({ createdAt }) => createdAt },
-    { title: 'CREATED BY', names: 'item', canDrop: true, value: ({ createdBy }) => createdBy },
-  ],
+  fields: keyFields,
   empty: 'No keys. To create one: mortar share key create SHARE\n',
 };

@@ -2,12 +2,14 @@
 import { atTime } from '../../../shared/lib/time.ts';
 import type { S3View } from '../../api/views/s3-view.ts';
 import type { ShareView } from '../../api/views/share-view.ts';
+import { labelOf } from '../../columns/field.ts';
+import { shareFields } from '../../columns/shares.ts';
+import { size } from '../../columns/wording.ts';
 import { unbroken } from '../fold.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderClientSetup } from '../render-client-setup.ts';
 import { printable } from '../table.ts';
-import { size } from '../wording.ts';
 
 export function addShareList(parent: MortarCommand, usage = 'shares [share]'): void {
   parent
@@ -23,21 +25,7 @@ export function sharePath(name: string): `/v1/shares/${string}` {
 }
 
 const shareList: List<ShareView> = {
-  fields: [
-    { title: 'SHARE', names: 'item', value: ({ name }) => name },
-    { title: 'VOLUME', names: 'volume', value: ({ volume }) => volume },
-    {
-      title: 'USED',
-      kind: 'bytes',
-      value: ({ usedBytes }) => usedBytes,
-      whole: ({ sizeBytes }) => sizeBytes,
-    },
-    { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
-    { title: 'FULL', kind: 'time', canDrop: true, value: ({ fullAt }) => fullAt?.likely ?? null },
-    { title: 'CLIENTS', canShrink: true, value: ({ allow }) => allow.join(', ') || 'none' },
-    { title: 'STATE', words: ['pending', 'ready', 'failed'], value: ({ state }) => state },
-    { title: 'MOUNT COMMAND', isText: true, isWide: true, value: ({ mounts }) => mounts[0]?.command ?? null },
-  ],
+  fields: shareFields,
   sort: 'share',
   empty: 'No shares. To create one: mortar share create --help\n',
 };
@@ -51,15 +39,14 @@ export function renderShare(share: ShareView, _width?: number | null, isWide?: b
     usedBytes,
     fullAt,
     allow,
-    state,
-    reason,
+    standing,
     mounts,
     glusterProblem,
     nfsProblem,
     s3,
   } = share;
   const head = [
-    `${name}: ${size(sizeBytes)} on ${volume}, ${state}${reason === null ? '' : `: ${reason}`}`,
+    `${name}: ${size(sizeBytes)} on ${volume}, ${labelOf(standing)}${standing.reason === null ? '' : `: ${standing.reason}`}`,
     `used: ${size(usedBytes)}${fullAt == null ? '' : `, full on ${atTime(fullAt.likely)} at its present growth`}`,
     `clients: ${allow.join(', ') || `none; to allow one: mortar share allow ${name} ADDRESS`}`,
     ...(share.owner == null ? [] : [`owner at its creation: ${share.owner}`]),

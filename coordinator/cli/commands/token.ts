@@ -3,7 +3,8 @@ import { Option } from 'commander';
 import { shellWord } from '../../../shared/lib/shell-word.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { type AccessRole, accessRoles, mostLifeSeconds } from '../../../shared/model/access-roles.ts';
-import type { NewTokenView, TokenView } from '../../api/views/token-view.ts';
+import type { ListedToken, NewTokenView } from '../../api/views/token-view.ts';
+import { tokenFields } from '../../columns/access.ts';
 import type { List } from '../list/list.ts';
 import { type MortarCommand, oneOf } from '../mortar-command.ts';
 import { readLifetime } from '../read-option.ts';
@@ -46,13 +47,7 @@ function describeNewToken(token: NewTokenView): string {
   return `export MORTAR_URL=${shellWord(urls.join())}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n${missing}`;
 }
 
-const tokenList: List<TokenView> = {
-  fields: [
-    { title: 'ID', names: 'item', value: ({ id }) => id },
-    { title: 'NAME', names: 'item', value: ({ name }) => name },
-    { title: 'ROLE', words: accessRoles, value: ({ role }) => role },
-    { title: 'EXPIRES', kind: 'time', value: ({ expiresAt }) => expiresAt },
-    { title: 'CREATED BY', names: 'item', canDrop: true, value: ({ createdBy }) => createdBy },
-  ],
+const tokenList: List<ListedToken> = {
+  fields: tokenFields,
   empty: 'No API tokens. To create one: mortar token create NAME\n',
 };

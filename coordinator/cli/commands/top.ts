@@ -1,10 +1,11 @@
 // `mortar top`: lists the volumes by the time until they are full, with their growth.
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
+import { usageField } from '../../columns/field.ts';
+import { size } from '../../columns/wording.ts';
 import type { Client } from '../client.ts';
-import { type List, usageField } from '../list/list.ts';
+import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { size } from '../wording.ts';
 
 interface Growth {
   readonly volume: string;

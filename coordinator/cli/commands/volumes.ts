@@ -1,29 +1,21 @@
 // `mortar volumes [NAME]`: shows the usage of each volume and of its fullest subvolume, the current decision, and the last expansions.
 
 import { counted } from '../../../shared/lib/counted.ts';
-import { formatDuration } from '../../../shared/lib/duration.ts';
-import { usedPercent } from '../../../shared/lib/percent.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
 import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
 import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
-import {
-  decisionKinds,
-  decisionWordOf,
-  decisionWords,
-  policyModes,
-  volumeKinds,
-} from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
+import { labelOf } from '../../columns/field.ts';
+import { quotaFields, subvolumeFields, volumeFields } from '../../columns/volumes.ts';
+import { size } from '../../columns/wording.ts';
 import { renderCandidates } from '../candidates.ts';
 import { unbroken } from '../fold.ts';
-import { type Field, type List, renderList, shareField, usageField } from '../list/list.ts';
+import { type List, renderList } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { renderClientSetup } from '../render-client-setup.ts';
-import { renderQuotas } from '../render-quotas.ts';
 import { renderRisks } from '../render-risks.ts';
 import { printable } from '../table.ts';
-import { bar, outOf, size } from '../wording.ts';
 import { brickList } from './bricks.ts';
 import { renderRemedy } from './health.ts';
 import { renderDecision } from './preview.ts';
@@ -38,51 +30,7 @@ export function addVolumesCommand(parent: MortarCommand, word = 'volumes'): void
 }
 
 export const volumeList: List<VolumeSummary> = {
-  fields: [
-    { title: 'VOLUME', names: 'volume', value: ({ name }) => name },
-    {
-      title: 'KIND',
-      canDrop: true,
-      // As `kindOf` writes them.
-      words: [...volumeKinds, 'created', 'stopped'],
-      value: kindOf,
-    },
-    usageField('USED', freePercentOf),
-    {
-      ...usageField<VolumeSummary>('MOST USED SUBVOLUME', ({ fullest }) => fullest?.freePercent ?? null),
-      key: 'fullest-subvolume',
-      canDrop: true,
-      text: describeFullest,
-    },
-    {
-      title: 'FREE',
-      kind: 'bytes',
-      value: ({ space }) => space?.freeBytes ?? null,
-      whole: ({ space }) => space?.sizeBytes ?? null,
-    },
-    { title: 'SIZE', kind: 'bytes', canDrop: true, value: ({ space }) => space?.sizeBytes ?? null },
-    {
-      ...shareField<VolumeSummary>('BRICKS UP', ({ bricksUp, shape }) => [bricksUp.up, shape.bricks]),
-      text: (volume) => [outOf(volume.bricksUp.up, volume.shape.bricks), ...troubleOf(volume)].join(', '),
-    },
-    { title: 'POLICY', words: policyModes, value: ({ mode }) => mode },
-    {
-      title: 'DECISION',
-      words: decisionKinds,
-      shown: decisionWords,
-      value: ({ decision }) => decision?.kind ?? null,
-      text: ({ decision, criticalFinding }) =>
-        decision === null ? '-' : decisionWordOf(decision.kind, criticalFinding),
-    },
-    {
-      title: 'PROVED EQUAL',
-      kind: 'time',
-      canDrop: true,
-      value: ({ scrub }) => scrub?.proved.metadataAt ?? null,
-      text: describeProved,
-    },
-    { title: 'REASON', isText: true, isWide: true, value: reasonOf },
-  ],
+  fields: volumeFields,
   sort: '-fullest-subvolume,volume',
   needsVolumes: true,
   notes: renderExpansions,
@@ -100,20 +48,6 @@ export function renderExpansions(volumes: readonly VolumeSummary[]): string {
   return `${lines.join('')}${rest > 0 ? `${counted(rest, 'other volume')} grew earlier: mortar volume show NAME\n` : ''}`;
 }
 
-function freePercentOf({ space }: VolumeSummary): number | null {
-  return space === null || space.sizeBytes === 0 ? null : (100 * space.freeBytes) / space.sizeBytes;
-}
-
-/** Returns `3d 4h ago (metadata)`. */
-function describeProved({ scrub }: VolumeSummary): string {
-  if (scrub == null) return '-';
-  if (scrub.differing > 0) return 'copies differ';
-  const { metadataAt, contentAt } = scrub.proved;
-  if (metadataAt === null) return 'never';
-  const age = formatDuration(Math.max(1000, Date.now() - metadataAt));
-  return `${age} ago (${contentAt === metadataAt ? 'content' : 'metadata'})`;
-}
-
 function proofOf({ name, scrub }: VolumeView): string[] {
   if (scrub == null) return [];
   const news =
@@ -122,23 +56,16 @@ function proofOf({ name, scrub }: VolumeView): string[] {
   return [`copies last proved equal: ${describeProof(scrub.proved, atTime)}${more}`];
 }
 
-const hasRoom = 'files have room';
-
-function describeFullest({ fullest, filledSubvolumes = [] }: VolumeSummary): string {
-  if (fullest?.freePercent == null) return '?%';
-  return `${usedPercent(fullest.freePercent)}%${filledSubvolumes.includes(fullest.index) ? `, ${hasRoom}` : ''}`;
-}
-
 /** Returns a volume in detail: its state and the decision first. */
 export function renderVolume(volume: VolumeView, width: number | null, isWide: boolean): string {
   const { shape, space, quota, policy } = volume;
   const head = [
-    `${volume.name}: ${kindOf(volume)}, ${volume.status}, ${counted(shape.subvolumes, 'subvolume')}, ${counted(shape.bricks, 'brick')}`,
+    `${volume.name}: ${volume.kind}, ${volume.status}, ${counted(shape.subvolumes, 'subvolume')}, ${counted(shape.bricks, 'brick')}`,
     `space: ${size(space?.freeBytes ?? null)} free of ${size(space?.sizeBytes ?? null)}`,
     ...(volume.lastExpansion == null ? [] : [volume.lastExpansion.sentence]),
     ...(quota == null ? [] : [`quota: ${size(quota.usedBytes)} used of ${size(quota.limitBytes)}`]),
     `policy: mode ${policy.mode}, threshold ${policy.level.freePercent}% free, target ${policy.target.freePercent}% free${volume.isDefaultPolicy ? ' (default policy)' : ''}`,
-    ...troubleOf(volume).map((trouble) => `state: ${trouble} (${volume.condition?.sentence})`),
+    ...stateOf(volume),
     ...(volume.criticalFinding === undefined ? [] : [`critical: ${volume.criticalFinding.sentence}`]),
     ...consistencyOf(volume),
     ...proofOf(volume),
@@ -154,10 +81,10 @@ export function renderVolume(volume: VolumeView, width: number | null, isWide: b
   const { decision } = volume;
   const parts = [
     `${head.map(printable).join('\n')}\n${(volume.replicas ?? []).map(renderReplica).join('')}`,
-    decision === null ? '' : `${renderDecision(decision, volume.criticalFinding)}${adviceFor(volume)}`,
+    decision === null ? '' : `${renderDecision(decision, volume.growthStanding?.word)}${adviceFor(volume)}`,
     subvolumes,
     bricks,
-    renderQuotas(volume.directoryQuotas ?? [], width),
+    renderList({ fields: quotaFields, empty: '' }, volume.directoryQuotas, width),
     decision === null ? '' : renderCandidates(decision.candidates, isWide),
     renderAccess(volume, isWide),
   ];
@@ -204,20 +131,6 @@ function renderAccess(volume: VolumeView, isWide: boolean): string {
   ].join('');
 }
 
-function subvolumeFields({ filledSubvolumes = [] }: VolumeView): Field<VolumeView['subvolumes'][number]>[] {
-  const note: Field<{ index: number }> = {
-    title: 'NOTE',
-    value: ({ index }) => (filledSubvolumes.includes(index) ? `filled, but its ${hasRoom}` : null),
-  };
-  return [
-    { title: 'SUBVOLUME', kind: 'count', value: ({ index }) => index + 1 },
-    { title: 'USED', value: ({ freePercent }) => bar(freePercent) },
-    { title: 'FREE', kind: 'bytes', value: ({ freeBytes }) => freeBytes },
-    { title: 'SIZE', kind: 'bytes', value: ({ sizeBytes }) => sizeBytes },
-    ...(filledSubvolumes.length === 0 ? [] : [note]),
-  ];
-}
-
 /** Returns the command that follows from the decision, if there is one. */
 function adviceFor(volume: VolumeView): string {
   const { name, decision, subvolumes, policy } = volume;
@@ -233,9 +146,10 @@ function adviceFor(volume: VolumeView): string {
   return `${once}\nTo let Mortar propose expansions:\n  mortar policy ${name} --set mode=plan\n`;
 }
 
-/** Returns `degraded` or `offline`, or nothing if all copies are proved. */
-function troubleOf({ condition }: VolumeSummary): string[] {
-  return condition == null || condition.kind === 'healthy' ? [] : [condition.kind];
+/** Empty if all is well. The findings have lines of their own. */
+function stateOf({ standing, condition }: VolumeView): string[] {
+  if (standing.severity === 'good') return [];
+  return [`state: ${condition?.sentence ? `${standing.word} (${condition.sentence})` : labelOf(standing)}`];
 }
 
 function consistencyOf({ isConsistent }: VolumeView): string[] {
@@ -243,15 +157,6 @@ function consistencyOf({ isConsistent }: VolumeView): string[] {
   return isConsistent === null
     ? ['Volume configuration could not be compared on all servers.']
     : ['Volume configuration differs between servers.'];
-}
-
-/** A volume that needs no action has no reason in a list. */
-function reasonOf({ decision }: VolumeSummary): string | null {
-  return decision === null || decision.kind === 'nothing-to-do' ? null : decision.sentence;
-}
-
-function kindOf({ kind, status }: VolumeSummary): string {
-  return status === 'started' ? kind : `${kind}, ${status}`;
 }
 
 type Replica = VolumeView['replicas'][number];

@@ -3,8 +3,11 @@
 import { nearest, suggestion } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { tryOrNull } from '../../../shared/runtime/failures.ts';
-import { kinds, readAge, readMoment, type Value } from './kinds.ts';
-import { type Field, keyOf, type List, type NamedThing, textOf } from './list.ts';
+import type { Field, NamedThing } from '../../columns/field.ts';
+import { keyOf, textOf } from '../../columns/field.ts';
+import type { Value } from '../../columns/kinds.ts';
+import { kinds, readAge, readMoment } from '../../columns/kinds.ts';
+import type { List } from './list.ts';
 
 export interface Choice {
   /** Columns, separated by commas; `-free` for the opposite order. */
@@ -49,10 +52,10 @@ export function chooseFields<Item>(
   fields: readonly Field<Item>[],
   columns: string | undefined,
 ): readonly Field<Item>[] {
-  if (columns === undefined) return fields;
+  if (columns === undefined) return fields.filter(({ isOptional }) => !isOptional);
   // A requested column is never left out.
   return columns.split(',').map((name) => {
-    const { isWide: _, canDrop: __, usual: ___, ...field } = fieldCalled(fields, name);
+    const { isWide, canDrop, usual, isOptional, ...field } = fieldCalled(fields, name);
     return field;
   });
 }
@@ -85,9 +88,9 @@ function isCalled<Item>(field: Field<Item>, item: Item, wanted: string): boolean
 }
 
 /** Returns the whole text of `item`, and its parts if it is a list or has notes: `ssd, rack1`, `up (stale)`. */
-function textsOf<Item>({ value }: Field<Item>, item: Item): readonly string[] {
+function textsOf<Item>({ value, standing }: Field<Item>, item: Item): readonly string[] {
   const text = value(item);
-  return text === null ? [] : [String(text), ...partsOf(String(text))];
+  return text === null ? [] : [String(text), ...partsOf(String(text)), ...(standing?.(item)?.notes ?? [])];
 }
 
 function partsOf(text: string): readonly string[] {

@@ -2,11 +2,11 @@
 
 import { counted } from '../../../shared/lib/counted.ts';
 import { dayMs } from '../../../shared/lib/time.ts';
+import { describeSharing, ordinal, size } from '../../columns/wording.ts';
 import type { Balance, Spread } from '../../core/what-if/balance.ts';
 import type { Outlook, Stop } from '../../core/what-if/outlook.ts';
 import { describeSlots } from '../candidates.ts';
 import { printable, renderTable } from '../table.ts';
-import { describeSharing, ordinal, size } from '../wording.ts';
 
 export interface Paper {
   /** Width in columns. Null for no limit. */

@@ -1,13 +1,10 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
 
-import { atTime } from '../../../shared/lib/time.ts';
 import { isDoneWithoutVolume, type Step, type StepKind } from '../../../shared/model/plan/step.ts';
-import { balanceWindowOf } from '../../../shared/model/policy/policy.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
 import { freshReportMs } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
-import { policyOf } from '../plans/policy-of.ts';
 import { whyNotConsented } from '../plans/risks/access-risks.ts';
 import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.ts';
 import { harmOf } from '../plans/risks/harm-table.ts';
@@ -17,14 +14,14 @@ import { whyPoolStarting } from '../reach/starting-pool.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { withEarlyLayout } from './early-layout.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
-import { windowOpensAt } from './long-work-window.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
 import { awaitLocks } from './protect-clients.ts';
 import { whyCheckFails } from './repeat-checks.ts';
 import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { ticketOf } from './step-progress.ts';
 import { failed, type StepObservation, type Transition } from './step-rule.ts';
-import { ruleOf, waitsForWindow } from './step-rules.ts';
+import { ruleOf } from './step-rules.ts';
+import { windowWaitOf } from './window-wait.ts';
 
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(
@@ -149,16 +146,8 @@ function whyNotOrdered<K extends StepKind>({
  */
 function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
   const { state, step, now, isLimitLowered, plan } = seen;
-  if (isLimitLowered || !waitsForWindow(step) || !('volume' in step)) return null;
-  const { volume } = step;
-  const policy = policyOf(state, volume);
-  const isOfRebalance =
-    step.kind === 'rebalance' || (plan?.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly);
-  const window = isOfRebalance ? balanceWindowOf(policy) : policy.window;
-  const until = windowOpensAt(state, volume, window, now);
-  if (until === null) return null;
-  const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;
-  return { kind: 'wait', message, until };
+  const wait = isLimitLowered ? null : windowWaitOf(state, step, plan?.goal, now);
+  return wait && { kind: 'wait', message: `waiting for ${wait.sentence}`, until: wait.until };
 }
 
 /** A side effect that remains after this many orders needs an operator. */

@@ -21,6 +21,21 @@ export const criticalByVolume = memoize(
   },
 );
 
+/** For the name of each volume, all findings about it, a subvolume, a brick or a mount, and the critical ones about its disks. */
+export const findingsByVolume = memoize(
+  (findings: readonly ListedFinding[], cluster: Cluster): ReadonlyMap<string, readonly ListedFinding[]> => {
+    const found = new Map<string, ListedFinding[]>();
+    for (const finding of findings) {
+      const { code, severity, subject } = finding;
+      if (severity === 'info' || (severity === 'warning' && isAboutDisk(code))) continue;
+      const named = serverNamed(cluster, serverIn(subject)) === undefined ? [serverIn(subject)] : [];
+      for (const name of new Set([...volumesOf(finding, cluster), ...named]))
+        found.getOrInsert(name, []).push(finding);
+    }
+    return found;
+  },
+);
+
 /** Critical findings of other parts of the catalogue whose subject begins with a volume. */
 const ofVolume: ReadonlySet<ListedFinding['code']> = new Set([
   'bricks-need-names',

@@ -1,6 +1,7 @@
 // Lists as CSV files for spreadsheets. The conversion is PURE.
 import { formatCsv } from '../../../shared/lib/csv.ts';
-import { isRecord } from '../../../shared/lib/merge-patch.ts';
+import type { Field } from '../../columns/field.ts';
+import { exactOf, keyOf } from '../../columns/field.ts';
 import { ask } from './client.ts';
 import type { Listed, Question } from './questions.ts';
 
@@ -8,24 +9,14 @@ import type { Listed, Question } from './questions.ts';
 export const mostRows = 10_000;
 const rowsPerPage = 500;
 
-/** Returns `rows` as CSV (RFC 4180). Nested fields get a column each: `space.freeBytes`. */
+/** Returns `items` with the columns and values that `mortar -o csv` has. */
+export function rowsOf<T>(fields: readonly Field<T>[], items: readonly T[]): Record<string, string>[] {
+  return items.map((item) => Object.fromEntries(fields.map((field) => [keyOf(field), exactOf(field, item)])));
+}
+
+/** Returns `rows`, which all have the same keys, as CSV (RFC 4180). */
 export function toCsv(rows: readonly object[]): string {
-  const flat = rows.map((row) => new Map(fieldsOf(row, '')));
-  const columns = [...new Set(flat.flatMap((row) => [...row.keys()]))];
-  return formatCsv([columns, ...flat.map((row) => columns.map((column) => row.get(column) ?? ''))], '\r\n');
-}
-
-function fieldsOf(value: object, prefix: string): [string, string][] {
-  return Object.entries(value).flatMap(([name, one]): [string, string][] => {
-    if (isRecord(one)) return fieldsOf(one, `${prefix}${name}.`);
-    return [[`${prefix}${name}`, textOf(one)]];
-  });
-}
-
-function textOf(value: unknown): string {
-  if (value === null || value === undefined) return '';
-  if (!Array.isArray(value)) return String(value);
-  return value.map((one) => (isRecord(one) ? JSON.stringify(one) : textOf(one))).join(' ');
+  return formatCsv([Object.keys(rows[0] ?? {}), ...rows.map((row) => Object.values(row))], '\r\n');
 }
 
 /** Returns the items of a list, page by page, up to 10,000. Throws a Refusal. */

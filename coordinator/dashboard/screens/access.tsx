@@ -1,12 +1,12 @@
 // Join tokens and API tokens.
 import type { JoinTokenView } from '../../api/views/join-token-view.ts';
-import type { TokenView } from '../../api/views/token-view.ts';
+import type { ListedToken } from '../../api/views/token-view.ts';
+import { joinTokenFields, tokenFields } from '../../columns/access.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { NewToken } from '../components/cluster/new-token.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
-import { Ago } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { DeleteAction } from '../components/forms/action.tsx';
 import { NewJoinToken } from '../components/servers/add-server.tsx';
@@ -35,11 +35,10 @@ function JoinTokens({ tokens }: { tokens: readonly JoinTokenView[] }) {
       caption="Join tokens"
       items={tokens}
       keyOf={({ id }) => id}
+      fields={joinTokenFields}
+      looks={{ id: false }}
+      onPhone={['uses-left', 'expires']}
       columns={[
-        { title: 'Server', cell: ({ server }) => server ?? 'any new server' },
-        { title: 'Uses left', isNumber: true, cell: ({ usesLeft }) => usesLeft },
-        { title: 'Expires', cell: ({ expiresAt }) => <Ago at={expiresAt} /> },
-        { title: 'Created by', isExtra: true, cell: ({ madeBy }) => madeBy },
         {
           title: 'Action',
           isNumber: true,
@@ -57,18 +56,17 @@ function JoinTokens({ tokens }: { tokens: readonly JoinTokenView[] }) {
   );
 }
 
-function Tokens({ tokens }: { tokens: readonly TokenView[] }) {
+function Tokens({ tokens }: { tokens: readonly ListedToken[] }) {
   return (
     <Table
       caption="API tokens"
       nothing="No API tokens."
       items={tokens}
       keyOf={({ id }) => id}
+      fields={tokenFields}
+      looks={{ id: false }}
+      onPhone={['role']}
       columns={[
-        { title: 'Name', cell: ({ name }) => name },
-        { title: 'Role', cell: ({ role }) => role },
-        { title: 'Expires', cell: ({ expiresAt }) => <Ago at={expiresAt} /> },
-        { title: 'Created by', isExtra: true, cell: ({ createdBy }) => createdBy },
         {
           title: 'Action',
           isNumber: true,

@@ -1,5 +1,6 @@
 // The audit log: requested changes with caller, address and result, newest first.
-import type { AuditView } from '../../api/views/audit-view.ts';
+import type { AuditEntry } from '../../columns/access.ts';
+import { auditFields } from '../../columns/access.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { Badge } from '../components/elements/badge.tsx';
@@ -8,8 +9,6 @@ import { Listing } from '../components/elements/listing.tsx';
 import { Moment } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { TextFilter, TimeFilter, timeRangeOf } from '../components/forms/filter.tsx';
-
-type Entry = AuditView['items'][number];
 
 export function AuditScreen() {
   const [filters] = useFilters();
@@ -27,7 +26,7 @@ export function AuditScreen() {
         key={JSON.stringify(filters)}
         question={questions.audit}
         filters={{ who, path, ...timeRangeOf(filters), limit: 50 }}
-        file="audit"
+        file={['audit', auditFields]}
         nothing={Object.keys(filters).length === 0 ? 'No changes recorded.' : 'No matching changes.'}
       >
         {(entries) => <AuditTable entries={entries} />}
@@ -36,30 +35,30 @@ export function AuditScreen() {
   );
 }
 
-function AuditTable({ entries }: { entries: readonly Entry[] }) {
+function AuditTable({ entries }: { entries: readonly AuditEntry[] }) {
   return (
     <Table
       caption="Requested changes"
       items={entries}
       keyOf={({ at, who, method, path }) => `${at} ${who} ${method} ${path}`}
-      columns={[
-        { title: 'Time', cell: ({ at }) => <Moment at={at} /> },
-        { title: 'Caller', cell: ({ who }) => who },
-        { title: 'From', isExtra: true, cell: ({ address }) => address ?? 'coordinator host' },
-        { title: 'Request', cell: (entry) => <RequestedChange entry={entry} /> },
-        {
-          title: 'Status',
-          cell: ({ status }) => (
-            <Badge tone={status < 400 ? 'good' : 'warning'}>{status < 400 ? 'done' : 'refused'}</Badge>
-          ),
+      fields={auditFields}
+      looks={{
+        when: { cell: ({ at }) => <Moment at={at} /> },
+        from: { cell: ({ address }) => address ?? 'coordinator host' },
+        request: { cell: (entry) => <RequestedChange entry={entry} /> },
+        status: {
+          cell: ({ status }) =>
+            status < 400 ? <Badge tone="good">done</Badge> : <Badge tone="warning">refused</Badge>,
         },
-      ]}
+        error: false,
+      }}
+      onPhone={['caller', 'request', 'status']}
     />
   );
 }
 
 /** Shows `approve plan` for `approvePlan`. The path identifies the plan. */
-function RequestedChange({ entry: { operation, method, path, problem, changes } }: { entry: Entry }) {
+function RequestedChange({ entry: { operation, method, path, problem, changes } }: { entry: AuditEntry }) {
   return (
     <>
       {operation?.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`) ?? 'unknown operation'}

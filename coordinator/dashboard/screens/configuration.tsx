@@ -6,30 +6,24 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
-import { Since } from '../components/elements/quantities.tsx';
-import { PartBadge, TakenBadge } from '../components/elements/state-badges.tsx';
 
 type Content = NonNullable<ConfigurationView['wanted']>['content'];
 
 export function ConfigurationScreen({ name }: { name: string }) {
   return (
     <Answered to={useAnswer(questions.configuration(name))}>
-      {(configuration, at) => {
-        const { wanted, isTaken, behindMs, differences } = configuration;
+      {(configuration) => {
+        const { wanted, standing, differences } = configuration;
         if (wanted === null) return <Undeclared name={name} />;
         return (
           <>
             <Title text={`Configuration of ${name}`}>
-              <TakenBadge isTaken={isTaken} />
+              <State of={standing} isExplained />
             </Title>
             <p class="facts">
               <span>generation {wanted.generation}</span>
-              {behindMs !== null && (
-                <span>
-                  pending <Since at={at - behindMs} />
-                </span>
-              )}
               <span>manual changes are {driftWords[wanted.content.drift]}</span>
               <a href={linkTo('servers', name)}>server</a>
             </p>
@@ -38,7 +32,7 @@ export function ConfigurationScreen({ name }: { name: string }) {
                 {sentence}
               </p>
             ))}
-            <Parts content={wanted.content} taken={configuration.taken} />
+            <Parts content={wanted.content} {...configuration} />
           </>
         );
       }}
@@ -58,7 +52,7 @@ function Undeclared({ name }: { name: string }) {
   );
 }
 
-function Parts({ content, taken }: { content: Content; taken: ConfigurationView['taken'] }) {
+function Parts({ content, taken, parts }: { content: Content } & Pick<ConfigurationView, 'taken' | 'parts'>) {
   return (
     <>
       {partKinds.map((kind) => {
@@ -66,7 +60,11 @@ function Parts({ content, taken }: { content: Content; taken: ConfigurationView[
         if (part === null) return null;
         const is = taken?.parts[kind];
         return (
-          <Section key={kind} title={part.title} aside={is && <PartBadge state={is.state} />}>
+          <Section
+            key={kind}
+            title={part.title}
+            aside={<State of={parts.find((each) => each.kind === kind)?.standing ?? null} />}
+          >
             {is?.problem && <p class="refusal">{is.problem}</p>}
             {is && is.difference.length > 0 && <pre class="difference">{is.difference.join('\n')}</pre>}
             <pre>{part.details.join('\n')}</pre>

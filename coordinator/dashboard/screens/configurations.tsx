@@ -9,10 +9,10 @@ import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { ClusterFile } from '../components/cluster/cluster-file.tsx';
 import { Answered, Nothing } from '../components/elements/answered.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
-import { Ago, Since } from '../components/elements/quantities.tsx';
-import { PartBadge, TakenBadge } from '../components/elements/state-badges.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { ChoiceFilter } from '../components/forms/filter.tsx';
 
@@ -108,13 +108,13 @@ function Hosts() {
         filters={{ taken }}
         nothing={taken === '' ? 'No hosts are declared.' : 'No hosts match the filter.'}
       >
-        {(items, at) => <HostTable items={items} at={at} />}
+        {(items) => <HostTable items={items} />}
       </Listing>
     </Section>
   );
 }
 
-function HostTable({ items, at }: { items: readonly ConfigurationSummary[]; at: number }) {
+function HostTable({ items }: { items: readonly ConfigurationSummary[] }) {
   return (
     <Table
       caption="Hosts and their configuration"
@@ -122,28 +122,16 @@ function HostTable({ items, at }: { items: readonly ConfigurationSummary[]; at: 
       keyOf={({ server }) => server}
       columns={[
         { title: 'Host', cell: ({ server }) => <a href={linkTo('configuration', server)}>{server}</a> },
-        {
-          title: 'Status',
-          cell: ({ isTaken, behindMs }) => (
-            <>
-              <TakenBadge isTaken={isTaken} />{' '}
-              {behindMs !== null && (
-                <small>
-                  <Since at={at - behindMs} />
-                </small>
-              )}
-            </>
-          ),
-        },
+        { title: 'Status', cell: ({ standing }) => <State of={standing} isExplained /> },
         {
           title: 'Parts',
           isExtra: true,
           cell: ({ parts }) =>
             parts
               .filter(({ isDeclared, state }) => isDeclared || state !== 'applied')
-              .map(({ kind, state }) => (
+              .map(({ kind, standing }) => (
                 <span key={kind}>
-                  {partTitles[kind]} <PartBadge state={state} />{' '}
+                  {partTitles[kind]} <State of={standing} />{' '}
                 </span>
               )),
         },

@@ -1,6 +1,7 @@
 // All findings, most severe first, and the mutes.
 
 import type { Mute } from '../../../shared/model/findings/mute.ts';
+import { findingFields, muteFields } from '../../columns/findings.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
@@ -35,7 +36,7 @@ export function FindingsScreen() {
         key={`${severity} ${code}`}
         question={questions.findings}
         filters={isFiltered ? { severity, code } : { causes: true }}
-        file="findings"
+        file={['findings', findingFields]}
         fileFilters={{ severity, code }}
         nothing={isFiltered ? 'No matching findings.' : 'No findings.'}
       >
@@ -74,12 +75,9 @@ function MuteTable({ mutes }: { mutes: readonly Mute[] }) {
       caption="Muted findings"
       items={mutes}
       keyOf={({ code, subject }) => `${code} ${subject}`}
+      fields={muteFields}
+      onPhone={['subject', 'expires']}
       columns={[
-        { title: 'Finding', cell: ({ code }) => <code>{code}</code> },
-        { title: 'Subject', cell: ({ subject }) => <span class="long">{subject ?? 'all'}</span> },
-        { title: 'Expires', cell: ({ until }) => <Ago at={until} /> },
-        { title: 'Reason', isExtra: true, cell: ({ reason }) => reason },
-        { title: 'Created by', isExtra: true, cell: ({ by }) => by },
         {
           title: 'Action',
           isNumber: true,

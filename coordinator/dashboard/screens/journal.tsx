@@ -1,5 +1,6 @@
 // The journal: decisions, plans, orders, their outcomes and user requests, newest first.
 import type { JournalView } from '../../api/views/journal-view.ts';
+import { journalFields } from '../../columns/plans.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { Title } from '../components/elements/headings.tsx';
@@ -71,7 +72,7 @@ export function JournalScreen() {
         key={JSON.stringify(filters)}
         question={questions.journal}
         filters={{ event, volume, server, ...range, brief: event === '' && all === '', limit: 50 }}
-        file="events"
+        file={['events', journalFields]}
         nothing={Object.keys(filters).length === 0 ? 'No events yet.' : 'No matching events.'}
       >
         {(entries) => <JournalLines entries={entries} />}

@@ -1,14 +1,13 @@
 // The notification targets: their delivery status, a test, and changes.
 import { useState } from 'preact/hooks';
-import type { Notified, Tested } from '../../../shared/model/findings/notification.ts';
+import type { Tested } from '../../../shared/model/findings/notification.ts';
 import type { ListedTarget } from '../../api/views/notification-view.ts';
+import { targetFields } from '../../columns/findings.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { TargetForm } from '../components/cluster/target-form.tsx';
 import { Answered } from '../components/elements/answered.tsx';
-import { Badge } from '../components/elements/badge.tsx';
-import { Ago, Since } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Action, DeleteAction } from '../components/forms/action.tsx';
 import { ListTitle } from '../components/forms/list-title.tsx';
@@ -58,12 +57,10 @@ function Targets({ targets, onEdit }: Props) {
       items={targets}
       nothing={`No notification targets. ${advice}`}
       keyOf={({ name }) => name}
+      fields={targetFields}
+      looks={{ 'failing-since': false, error: false }}
+      isExplained
       columns={[
-        { title: 'Name', cell: ({ name }) => name },
-        { title: 'Address', isExtra: true, cell: ({ address }) => <span class="long">{address}</span> },
-        { title: 'State', cell: (target) => <State target={target} /> },
-        { title: 'Pending', isNumber: true, isExtra: true, cell: ({ waiting }) => waiting },
-        { title: 'Last delivered', isExtra: true, cell: ({ deliveredAt }) => <Ago at={deliveredAt} /> },
         {
           title: 'Action',
           cell: ({ name, isEditable }) => (
@@ -88,16 +85,6 @@ function Targets({ targets, onEdit }: Props) {
         },
       ]}
     />
-  );
-}
-
-function State({ target: { failingSince, problem } }: { target: Notified }) {
-  if (failingSince === null) return <Badge tone="good">OK</Badge>;
-  return (
-    <>
-      <Badge tone="critical">failing</Badge> <Since at={failingSince} />
-      {problem !== null && <p class="long refusal">{problem}</p>}
-    </>
   );
 }
 

@@ -20,8 +20,6 @@ import { ServerMap } from '../components/servers/server-map.tsx';
 import { Capacity, useDays } from '../components/space/capacity.tsx';
 import { VolumeTable } from '../components/volumes/volume-table.tsx';
 
-const words = { ok: 'Healthy', warning: 'Warning', critical: 'Critical' } as const;
-const tones = { ok: 'good', warning: 'warning', critical: 'critical' } as const;
 /** The overview shows only the first ones. Their own screens show all. */
 const shownProblems = 5;
 const shownVolumes = 8;
@@ -96,26 +94,23 @@ function useLater(isReady: boolean): boolean {
   return isLater;
 }
 
-function Status({ health: { status, counts, findings, maintenance } }: { health: HealthView }) {
+function Status({ health: { standing, counts, maintenance } }: { health: HealthView }) {
+  const { word, notes, severity, since } = standing;
   const { critical, warning } = counts.findings;
-  // Without findings, the health is only a warning because no server is online, or some are awaited.
-  const isUnknown = status !== 'ok' && critical + warning === 0;
-  const unknown = counts.servers.fresh === 0 ? 'No data' : 'Waiting for servers';
-  const grave = findings.filter(({ severity }) => severity === status);
-  const since = Math.min(...grave.map((finding) => finding.since));
   return (
-    <header class={`status ${tones[status]}`}>
-      <h1>{isUnknown ? unknown : words[status]}</h1>
+    <header class={`status ${severity}`}>
+      <h1>{word}</h1>
       <p class="facts">
-        {grave.length > 0 && (
+        {since !== null && critical + warning > 0 && (
           <span>
             <Since at={since} />
           </span>
         )}
-        {critical > 0 && <span>{critical} critical</span>}
-        {warning > 0 && <span>{counted(warning, 'warning')}</span>}
+        {notes.map((note) => (
+          <span key={note}>{note === 'maintenance' ? `Maintenance: ${maintenance?.sentence}` : note}</span>
+        ))}
+        {maintenance?.reason != null && <span class="long">Reason: {maintenance.reason}</span>}
         {counts.plans.proposed > 0 && <span>{counted(counts.plans.proposed, 'plan')} pending approval</span>}
-        {maintenance !== undefined && <span>Maintenance: {maintenance.sentence}</span>}
       </p>
     </header>
   );

@@ -7,11 +7,11 @@ import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/elements/answered.tsx';
 import type { Tone } from '../components/elements/badge.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { Ago, Duration, Since } from '../components/elements/quantities.tsx';
-import { PlanBadge } from '../components/elements/state-badges.tsx';
-import { Reasons } from '../components/elements/text.tsx';
+import { Reasons, Sentence } from '../components/elements/text.tsx';
 import { BalanceTable } from '../components/plans/balance-table.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
 import { DetailTables } from '../components/plans/detail-tables.tsx';
@@ -26,7 +26,7 @@ export function PlanScreen({ name }: { name: string }) {
       {(plan) => (
         <>
           <Title text={plan.purpose}>
-            <PlanBadge status={plan.status} />
+            <State of={plan.standing} />
           </Title>
           <p class="facts">
             {plan.volume !== null && <a href={linkTo('volumes', plan.volume)}>{plan.volume}</a>}
@@ -35,7 +35,7 @@ export function PlanScreen({ name }: { name: string }) {
             </span>
             {plan.approvedBy !== null && <span>approved by {plan.approvedBy}</span>}
           </p>
-          {plan.message !== null && <p class="sentence">{plan.message}</p>}
+          <Sentence text={plan.standing.reason} />
           <PlanActions plan={plan} obstacle={plan.obstacle} />
           <Section title="Reasons">
             <Reasons of={plan.reasons} />

@@ -1,16 +1,16 @@
 // All plans, newest first.
 import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { ListedPlan } from '../../api/views/plan-view.ts';
+import { planFields } from '../../columns/plans.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
-import { Ago, Duration } from '../components/elements/quantities.tsx';
-import { PlanBadge } from '../components/elements/state-badges.tsx';
+import { Duration } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Linked } from '../components/elements/text.tsx';
 import { ChoiceFilter } from '../components/forms/filter.tsx';
-import { ApproveButton } from '../components/plans/plan-actions.tsx';
+import { ApproveButton, Proposal } from '../components/plans/plan-actions.tsx';
 import { Progress } from '../components/plans/progress.tsx';
 import { Risks } from '../components/plans/risks.tsx';
 
@@ -25,7 +25,7 @@ export function PlansScreen() {
         key={status}
         question={questions.plans}
         filters={{ status }}
-        file="plans"
+        file={['plans', planFields]}
         nothing={status === '' ? <NoPlans /> : 'No plans match the filter.'}
       >
         {(plans) => <PlanTable plans={plans} />}
@@ -45,19 +45,16 @@ function NoPlans() {
 
 function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
   return (
-    <Table
+    <Table<ListedPlan>
       caption="Plans, newest first"
       items={plans}
       keyOf={({ id }) => id}
-      columns={[
-        { title: 'Plan', cell: ({ id, purpose }) => <a href={linkTo('plans', id)}>{purpose}</a> },
-        {
-          title: 'Status',
-          cell: ({ status }) => <PlanBadge status={status} />,
-        },
-        {
-          title: 'Steps',
-          isExtra: true,
+      fields={planFields}
+      looks={{
+        plan: false,
+        purpose: { title: 'Plan', cell: ({ id, purpose }) => <a href={linkTo('plans', id)}>{purpose}</a> },
+        steps: {
+          isNumber: false,
           cell: ({ purpose, progress: { done, total }, job }) => (
             <>
               {done} of {total}
@@ -70,22 +67,24 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
             </>
           ),
         },
-        {
+        growth: false,
+        message: {
           title: 'Reason',
-          isExtra: true,
-          cell: ({ message, reasons }) => <Linked text={message ?? reasons[0] ?? ''} />,
+          cell: ({ standing, reasons }) => <Linked text={standing.reason ?? reasons[0] ?? ''} />,
         },
+      }}
+      columns={[
         {
           title: 'Action',
           cell: (plan) =>
             plan.status === 'proposed' && (
               <>
+                <Proposal plan={plan} />
                 <Risks of={plan.risks} />
                 <ApproveButton plan={plan} />
               </>
             ),
         },
-        { title: 'Created', isNumber: true, isExtra: true, cell: ({ writtenAt }) => <Ago at={writtenAt} /> },
       ]}
     />
   );

@@ -1,26 +1,25 @@
 // One server: findings, slots, bricks, mounts, and the age of its data.
 import { causesAmong } from '../../../shared/model/findings/root-causes.ts';
 import type { BrickView } from '../../api/views/brick-view.ts';
-import type { MountView } from '../../api/views/mount-view.ts';
 import type { ServerView } from '../../api/views/server-view.ts';
+import { brickFields, mountFields } from '../../columns/places.ts';
+import { sectionFields, thinPoolFields } from '../../columns/servers.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered, Nothing } from '../components/elements/answered.tsx';
-import { Badge } from '../components/elements/badge.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Figures } from '../components/elements/figures.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { Ago, OutOf, Size } from '../components/elements/quantities.tsx';
-import { ServerState } from '../components/elements/state-badges.tsx';
 import { Table } from '../components/elements/table.tsx';
-import { Path } from '../components/elements/text.tsx';
+import { Path, Sentence } from '../components/elements/text.tsx';
 import { FindingCard } from '../components/findings/finding-card.tsx';
 import { Performance } from '../components/load/performance.tsx';
 import { DiskList } from '../components/servers/disk-list.tsx';
 import { ServerChanges } from '../components/servers/server-changes.tsx';
 import { SlotTable } from '../components/servers/slot-table.tsx';
-import { ThinPoolTable } from '../components/servers/thin-pool-table.tsx';
 import { FreePercent } from '../components/space/space-bar.tsx';
 import { IfVolumesKnown } from '../components/volumes/volume-table.tsx';
 
@@ -31,7 +30,7 @@ export function ServerScreen({ name }: { name: string }) {
       {(server, at) => (
         <>
           <Title text={name}>
-            <ServerState server={server} />
+            <State of={server.standing} />
           </Title>
           <p class="facts">
             <span>
@@ -45,6 +44,9 @@ export function ServerScreen({ name }: { name: string }) {
             <a href={linkTo('configuration', name)}>configuration</a>
             <a href={linkTo('journal', null, { server: name })}>journal</a>
           </p>
+          {server.standing.notes.includes('maintenance') && (
+            <Sentence text={`In maintenance: ${server.standing.reason}`} />
+          )}
           {!server.isFresh && (
             <p class="notice warning">This server is offline. The data below is from its last report.</p>
           )}
@@ -55,7 +57,7 @@ export function ServerScreen({ name }: { name: string }) {
           {server.role === 'server' && <ServerChanges server={server} />}
           <Mounts name={name} />
           <Performance of={{ server: name }} />
-          <CollectionErrors sections={server.sections} at={at} />
+          <CollectionErrors sections={server.sections} />
         </>
       )}
     </Answered>
@@ -84,7 +86,11 @@ function Holdings({ server }: { server: ServerView }) {
               value: <FreePercent value={space?.leastFreePercent} />,
             },
             { name: 'Slots', value: slots?.total ?? '–', note: slotList && describeSlots(slotList) },
-            { name: 'Bricks', value: <OutOf part={bricks?.up} total={bricks?.total} />, note: 'up' },
+            {
+              name: 'Bricks',
+              value: <OutOf part={server.isFresh ? bricks?.up : undefined} total={bricks?.total} />,
+              note: 'up',
+            },
             {
               name: 'Peers',
               value: <OutOf part={peers?.connected} total={peers?.total} />,
@@ -102,7 +108,13 @@ function Holdings({ server }: { server: ServerView }) {
       </Section>
       {server.thinPools && (
         <Section title="Thin pools">
-          <ThinPoolTable pools={server.thinPools} />
+          <Table
+            caption="Thin pools with their usage"
+            items={server.thinPools}
+            keyOf={({ name }) => name}
+            fields={thinPoolFields}
+            onPhone={['free', 'metadata-free']}
+          />
         </Section>
       )}
       <Section title="Bricks">
@@ -132,20 +144,9 @@ function BrickTable({ bricks }: { bricks: readonly BrickView[] }) {
       items={bricks}
       keyOf={({ volume, path }) => `${volume} ${path}`}
       atOnce={25}
-      columns={[
-        { title: 'Volume', cell: ({ volume }) => <a href={linkTo('volumes', volume)}>{volume}</a> },
-        { title: 'Brick', cell: ({ path }) => <Path of={path} /> },
-        {
-          title: 'State',
-          cell: ({ isUp }) => (
-            <Badge tone={isUp === null ? 'quiet' : isUp ? 'good' : 'critical'}>
-              {isUp === null ? 'unknown' : isUp ? 'up' : 'down'}
-            </Badge>
-          ),
-        },
-        { title: 'Pending heals', isNumber: true, cell: ({ pendingHeals }) => pendingHeals ?? '–' },
-        { title: 'Port', isNumber: true, isExtra: true, cell: ({ port }) => port ?? '–' },
-      ]}
+      fields={brickFields}
+      looks={{ brick: { cell: ({ path }) => <Path of={path} /> }, subvolume: false, 'heals-1-min': false }}
+      onPhone={['brick', 'heals']}
     />
   );
 }
@@ -159,24 +160,16 @@ function Mounts({ name }: { name: string }) {
         caption="Mounted volumes"
         items={mounts}
         keyOf={({ at }) => at}
-        columns={[
-          { title: 'Mount point', cell: ({ at }) => <Path of={at} /> },
-          { title: 'Volume', cell: ({ volume }) => volume ?? '–' },
-          { title: 'State', cell: (mount) => <MountState mount={mount} /> },
-          { title: 'Reason', isExtra: true, cell: ({ reason }) => reason },
-        ]}
+        fields={mountFields}
+        looks={{ host: false }}
+        onPhone={['volume', 'reason']}
       />
     </Section>
   );
 }
 
-function MountState({ mount: { answer, state } }: { mount: MountView }) {
-  if (answer === 'answers') return <Badge tone="good">answers</Badge>;
-  return <Badge tone={answer === null ? 'warning' : 'critical'}>{answer ?? state ?? 'not mounted'}</Badge>;
-}
-
 /** Data that the agent failed to collect, with the time of the last success. */
-function CollectionErrors({ sections, at }: { sections: ServerView['sections']; at: number }) {
+function CollectionErrors({ sections }: Pick<ServerView, 'sections'>) {
   const failed = sections.filter(({ problem }) => problem !== null);
   if (failed.length === 0) return null;
   return (
@@ -185,15 +178,8 @@ function CollectionErrors({ sections, at }: { sections: ServerView['sections']; 
         caption="Data collection errors"
         items={failed}
         keyOf={({ name }) => name}
-        columns={[
-          { title: 'Data', cell: ({ name }) => name },
-          { title: 'Error', cell: ({ problem }) => problem?.message },
-          {
-            title: 'Collected',
-            isNumber: true,
-            cell: ({ seenAgeMs }) => <Ago at={seenAgeMs === null ? null : at - seenAgeMs} />,
-          },
-        ]}
+        fields={sectionFields}
+        onPhone={['collected', 'error']}
       />
     </Section>
   );

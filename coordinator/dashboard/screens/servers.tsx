@@ -1,19 +1,20 @@
 // All servers, those with problems first, and their zones.
+
 import type { ServerSummary } from '../../api/views/server-view.ts';
+import { serverFields } from '../../columns/servers.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { State } from '../components/elements/badge.tsx';
 import { Section } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
-import { Ago, OutOf } from '../components/elements/quantities.tsx';
-import { ServerState } from '../components/elements/state-badges.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { ChoiceFilter, TextFilter } from '../components/forms/filter.tsx';
 import { ListTitle } from '../components/forms/list-title.tsx';
 import { AddServer } from '../components/servers/add-server.tsx';
 import { HowToJoin } from '../components/servers/how-to-join.tsx';
 import { ZoneTable } from '../components/servers/zone-table.tsx';
-import { spaceColumns } from '../components/space/space-bar.tsx';
 
 const orders = { fullest: 'Fullest first', name: 'By name' };
 
@@ -45,7 +46,7 @@ export function ServersScreen() {
           key={`${search} ${zone} ${order}`}
           question={questions.servers}
           filters={{ search, zone, order: order === '' ? 'worst' : order, limit: 50 }}
-          file="servers"
+          file={['servers', serverFields]}
           nothing={search === '' && zone === '' ? <HowToJoin /> : 'No servers match the filter.'}
         >
           {(servers, at) => <ServerTable servers={servers} at={at} />}
@@ -61,21 +62,21 @@ function ServerTable({ servers, at }: { servers: readonly ServerSummary[]; at: n
       caption="Servers with their state and usage"
       items={servers}
       keyOf={({ name }) => name}
-      columns={[
-        { title: 'Server', cell: ({ name }) => <a href={linkTo('servers', name)}>{name}</a> },
-        { title: 'State', cell: (server) => <ServerState server={server} /> },
-        { title: 'Zone', isExtra: true, cell: ({ zone, role }) => (role === 'client' ? 'client' : zone) },
-        ...spaceColumns,
-        {
-          title: 'Bricks up',
-          isNumber: true,
-          isExtra: true,
-          cell: ({ isFresh, bricks }) => (
-            <OutOf part={isFresh ? bricks?.up : undefined} total={bricks?.total} />
+      fields={serverFields}
+      looks={{
+        'last-seen': { cell: ({ silentMs }) => <Ago at={at - silentMs} /> },
+        gluster: false,
+        peers: false,
+        'slots-ok': false,
+        errors: false,
+        notes: false,
+        state: {
+          cell: ({ standing }) => (
+            <State of={standing} isExplained={standing.notes.includes('maintenance')} />
           ),
         },
-        { title: 'Last seen', isNumber: true, cell: ({ silentMs }) => <Ago at={at - silentMs} /> },
-      ]}
+      }}
+      onPhone={['free', 'last-seen']}
     />
   );
 }

@@ -6,9 +6,9 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/elements/answered.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { FullWhen, Size } from '../components/elements/quantities.tsx';
-import { ShareState, ShareUse } from '../components/elements/state-badges.tsx';
 import { Sentence } from '../components/elements/text.tsx';
 import { ShareAction } from '../components/shares/share-action.tsx';
 import { ShareForm } from '../components/shares/share-form.tsx';
@@ -24,9 +24,9 @@ export function ShareScreen({ name }: { name: string }) {
         <>
           <Title text={name}>
             <p class="facts">
-              <ShareState share={share} />
+              <State of={share.standing} />
               <span>
-                <ShareUse share={share} /> of <Size bytes={share.sizeBytes} /> used
+                <Size bytes={share.usedBytes} /> of <Size bytes={share.sizeBytes} /> used
               </span>
               {share.fullAt !== null && (
                 <span>
@@ -38,7 +38,7 @@ export function ShareScreen({ name }: { name: string }) {
               <a href={linkTo('volumes', share.volume)}>volume: {share.volume}</a>
             </p>
           </Title>
-          <Sentence text={share.reason} />
+          <Sentence text={share.standing.reason} />
           <Sentence text={share.nfsRoot} />
           <Sentence
             text={

@@ -9,8 +9,8 @@ import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { linkToTab, tabIn, type VolumeTab, volumeTabNames, volumeTabs } from '../client/volume-tabs.ts';
 import { Answered } from '../components/elements/answered.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
-import { ConditionBadge, DecisionBadge } from '../components/elements/state-badges.tsx';
 import { Reasons, Sentence } from '../components/elements/text.tsx';
 import { Performance } from '../components/load/performance.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
@@ -94,12 +94,9 @@ export function VolumeScreen({ name }: { name: string }) {
           <Title text={name}>
             <p class="facts">
               <span>{shapeOf(volume)}</span>
-              <span>{volume.status}</span>
-              {volume.condition !== null && volume.condition.kind !== 'healthy' && (
-                <span>
-                  <ConditionBadge condition={volume.condition} /> {volume.condition.sentence}
-                </span>
-              )}
+              <span>
+                <State of={volume.standing} /> {volume.condition?.sentence}
+              </span>
               <a href={linkTo('policy', name)}>policy mode: {volume.mode}</a>
               <a href={linkTo('journal', null, { volume: name })}>journal</a>
             </p>
@@ -128,7 +125,7 @@ function Decision({ volume }: { volume: VolumeView }) {
   const { kind, sentence, candidates } = decision;
   const reasons = furtherReasons(decision);
   return (
-    <Section title="Expansion status" aside={<DecisionBadge kind={kind} beside={volume.criticalFinding} />}>
+    <Section title="Expansion status" aside={<State of={volume.growthStanding} />}>
       <Sentence text={sentence} />
       {reasons.length > 0 && <Reasons of={reasons} isLinked />}
       {plan?.job && (

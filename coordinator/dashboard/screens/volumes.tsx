@@ -1,5 +1,6 @@
 // All volumes. By default, the one that will be full first is at the top.
 
+import { volumeFields } from '../../columns/volumes.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
 import { Listing } from '../components/elements/listing.tsx';
@@ -25,7 +26,7 @@ export function VolumesScreen() {
         key={`${search} ${order}`}
         question={questions.volumes}
         filters={{ order, search }}
-        file="volumes"
+        file={['volumes', volumeFields]}
         nothing={search === '' ? <NoVolumes /> : 'No volumes match the filter.'}
       >
         {(volumes) => <VolumeTable volumes={volumes} order={order} />}

@@ -77,7 +77,7 @@ export const Notified = Type.Object({
   failures: Count,
   /** Notifications that were discarded after failed attempts or because of the limit. */
   dropped: Count,
-  /** The last successful delivery. Null if there was none since the coordinator started. */
+  /** The last successful delivery. Null if there was none since the coordinator started, or since the target was changed. */
   deliveredAt: Nullable(Count),
   /** Start of the current delivery problem. Null if there is none. */
   failingSince: Nullable(Count),

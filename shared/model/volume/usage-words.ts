@@ -44,3 +44,7 @@ export function describeUnscanned(unscanned: readonly number[], volume = 'VOLUME
 export function describeOrigin(volume: string | null): string {
   return volume === null ? 'a deleted volume' : `a former brick of ${volume}`;
 }
+
+export function describeAge(volume: string): string {
+  return `Directories and files are as of the scan. To scan now: mortar volume usage ${volume} --refresh`;
+}

@@ -29,9 +29,9 @@ export const decisionWords: Readonly<Record<(typeof decisionKinds)[number], stri
   changing: 'change in progress',
 };
 
-/** The word for the decision about a volume. It is not "OK" beside a critical finding, even if no expansion is needed or would help. */
-export function decisionWordOf(kind: Decided['kind'], criticalFinding?: { readonly code: string }): string {
-  return kind === 'nothing-to-do' && criticalFinding !== undefined ? 'no expansion' : decisionWords[kind];
+/** The word for the decision about a volume. It is "OK" only if the volume `isWell`, even if no expansion is needed or would help. */
+export function decisionWordOf(kind: Decided['kind'], isWell: boolean): string {
+  return kind === 'nothing-to-do' && !isWell ? 'no expansion' : decisionWords[kind];
 }
 
 interface Decided {
@@ -48,10 +48,10 @@ export function furtherReasons({ sentence, reasons }: Decided): string[] {
 /** Returns `blocked: …`. The sentence about a plan already says what happens with it. */
 export function describeDecision(
   { kind, sentence }: Omit<Decided, 'reasons'>,
-  criticalFinding?: { readonly code: string },
+  word: string = decisionWords[kind],
 ): string {
   const isAboutPlan = kind === 'proposed' || kind === 'growing' || kind === 'changing';
-  return isAboutPlan ? sentence : `${decisionWordOf(kind, criticalFinding)}: ${sentence}`;
+  return isAboutPlan ? sentence : `${word}: ${sentence}`;
 }
 
 /** The schedule of snapshots. */

@@ -110,6 +110,7 @@ export async function serveState(
     },
     push() {},
     follow: findings.follow,
+    endMutes: findings.endMutes,
     onActivated() {},
     onFailure(error) {
       throw error;

@@ -1,8 +1,11 @@
 // The columns of `mortar bricks` that say what is not known, and which heals are no files that are being written.
+
 import { expect, test } from 'vitest';
-import type { BrickView } from '../../../coordinator/api/views/brick-view.ts';
+import { type BrickView, brickStanding } from '../../../coordinator/api/views/brick-view.ts';
+import { standing } from '../../../coordinator/api/views/standing.ts';
 import { brickList } from '../../../coordinator/cli/commands/bricks.ts';
 import { renderList } from '../../../coordinator/cli/list/list.ts';
+import type { ClusterBrick } from '../../../coordinator/core/cluster/cluster.ts';
 
 const brick = {
   volume: 'vol1',
@@ -10,6 +13,7 @@ const brick = {
   host: 'gluster1',
   path: '/bricks/b1/vol1',
   isArbiter: false,
+  standing: standing('up', 'good'),
   isFresh: true,
   isUp: true,
   port: 50_000,
@@ -30,7 +34,7 @@ test.each<[string, object, string]>([
   expect(line.endsWith(columns)).toBe(true);
 });
 
-test.each<[string, object, string]>([
+test.each<[string, { isFresh?: boolean; walk?: object }, string]>([
   ['a brick that was not walked', {}, 'up '],
   ['one without direct writes', { walk: { tampered: [] } }, 'up '],
   ['one with some', { walk: { tampered: [{ count: 2 }] } }, 'up (tampered) '],
@@ -39,6 +43,9 @@ test.each<[string, object, string]>([
     { isFresh: false, walk: { tampered: [{ count: 2 }] } },
     'up (stale, tampered) ',
   ],
-])('the state of %s', (_, change, state) => {
-  expect(renderList(brickList, [{ ...brick, ...change }], null)).toContain(`vol1  ${state}`);
+])('the state of %s', (_, { isFresh = true, walk }, state) => {
+  const member = { isUp: true, server: { isFresh }, seen: { walk } } as ClusterBrick;
+  expect(renderList(brickList, [{ ...brick, standing: brickStanding(member, true) }], null)).toContain(
+    `vol1  ${state}`,
+  );
 });

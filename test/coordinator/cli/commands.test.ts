@@ -52,7 +52,7 @@ describe('a cluster with room to grow', () => {
     const { code, stdout } = await runMortar(['status'], { url });
     expect(code).toBe(0);
     expect(stdout).toMatch(/^CRITICAL {2}the slot gluster4:\/bricks\/b1 cannot be used/);
-    expect(stdout).toMatch(/^gluster1 +server +online +1s ago +10\.3 +3\/3 +1\/1 +2\/2 +-$/m);
+    expect(stdout).toMatch(/^gluster1 +server +online +1s ago +10\.3 +3\/3 +1\/1 +2\/2 +- +-$/m);
     expect(stdout).toMatch(
       /^vol1 +replicate +\[#########-\] +90% +90% +10 GiB +100 GiB +3\/3 +plan +pending approval +never +vol1 has /m,
     );
@@ -80,7 +80,7 @@ describe('a cluster with room to grow', () => {
   });
 
   test.each([
-    [['servers'], /^gluster4 +server +online +1s ago +10\.3 +3\/3 +0\/0 +0\/1 +-$/m, 5],
+    [['servers'], /^gluster4 +server +online +1s ago +10\.3 +3\/3 +0\/0 +0\/1 +- +1 critical$/m, 5],
     [['servers', 'gluster4'], /^filesystems +1s ago +-$/m, 30],
     [['volumes'], /^vol1 +replicate /m, 2],
     [['slots'], /^gluster4 +\/bricks\/b1( +unknown){2} +- +- +nothing is mounted at \/bricks\/b1 +-/m, 8],
@@ -103,7 +103,7 @@ describe('a cluster with room to grow', () => {
 
   test.each([
     [['status'], ['health', 'servers', 'volumes', 'plans']],
-    [['health'], ['status', 'summary', 'findings', 'counts', 'asOf', 'epoch']],
+    [['health'], ['status', 'standing', 'summary', 'findings', 'counts', 'asOf', 'epoch']],
     [['servers'], ['items']],
     [['mesh'], ['conclusions', 'conclusionCount', 'items']],
     [['volumes'], ['items']],
@@ -119,7 +119,7 @@ describe('a cluster with room to grow', () => {
     ],
     [
       ['grow', 'vol1', '--dry-run'],
-      ['decision', 'plan', 'timeToFull', 'descriptions', 'proposed'],
+      ['decision', 'plan', 'timeToFull', 'descriptions', 'waits', 'proposed'],
     ],
   ])('mortar %j --json prints JSON and nothing else', async (args, keys) => {
     const { stdout, stderr } = await runMortar([...args, '--json'], { url });

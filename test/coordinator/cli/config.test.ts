@@ -29,7 +29,7 @@ test('one that was changed by hand shows the difference, and exits with 2', asyn
   const { code, stdout } = await runMortar(['config', 'gluster2'], { url });
   expect([code, stdout]).toEqual([
     2,
-    `gluster2: generation 1, applied; manual changes are reverted\n/etc/hosts: drifted\n${block}${sentence}`,
+    `gluster2: generation 1, drifted; manual changes are reverted\n/etc/hosts: drifted\n${block}${sentence}`,
   ]);
 });
 

@@ -1,10 +1,13 @@
 // Every list takes the same options: its order, rows, columns and format.
+
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import type { PlanSummary } from '../../../coordinator/api/views/plan-view.ts';
+import { standing } from '../../../coordinator/api/views/standing.ts';
 import { planList } from '../../../coordinator/cli/commands/plans.ts';
 import { chooseItems } from '../../../coordinator/cli/list/choose.ts';
-import type { Field } from '../../../coordinator/cli/list/list.ts';
+import type { Field } from '../../../coordinator/columns/field.ts';
+import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import { alikeServers, buildState, policyWith } from '../../support/clusters/cluster-builder.ts';
 import { type ServedState, serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
@@ -250,7 +253,9 @@ test.each([
   ['status~approval', ['proposed']],
   ['status~propos', ['proposed']],
 ])('%s: a status has its name in the API and the one in the table', (condition, found) => {
-  const plans = ['proposed', 'running'].map((status) => ({ status }) as PlanSummary);
+  const plans = (['proposed', 'running'] as const).map(
+    (status) => ({ status, standing: standing(planWords[status], 'busy') }) as PlanSummary,
+  );
   expect(chooseItems(planList, plans, { filter: [condition] }, 0).map(({ status }) => status)).toEqual(found);
 });
 

@@ -41,6 +41,16 @@ const running = [
 let server: Server;
 afterEach(() => void server.closeAllConnections());
 
+/** Gives each plan and share the state that its status or state implies. */
+function withStanding(
+  _: string,
+  value: { status?: string; state?: string; message?: string; reason?: string } | null,
+) {
+  const word = value?.status ?? value?.state;
+  if (word === undefined) return value;
+  return { ...value, standing: { word, notes: [], reason: value?.message ?? value?.reason ?? null } };
+}
+
 /** Starts a coordinator that answers with what `answer` returns for the method and path of a request. */
 async function serve(answer: (request: string, query: URLSearchParams) => unknown): Promise<string> {
   server = createServer((request, response) => {
@@ -50,7 +60,7 @@ async function serve(answer: (request: string, query: URLSearchParams) => unknow
       response.writeHead(200, { 'content-type': 'text/event-stream' });
       const timer = setInterval(() => response.write('event: changed\n\n'), 10);
       response.on('close', () => clearInterval(timer));
-    } else response.end(JSON.stringify(answer(`${request.method} ${pathname}`, searchParams)));
+    } else response.end(JSON.stringify(answer(`${request.method} ${pathname}`, searchParams), withStanding));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -105,7 +115,7 @@ test('a plan that fails ends with 2 and its reason, also as JSON', async () => {
     'grow-films-1: failed (expand films, 100 GiB → 200 GiB)\n  gluster2 is offline\n',
   ]);
   const json = await runMortar(['plan', 'wait', plan.id, '--json'], { url });
-  expect([json.code, JSON.parse(json.stdout)]).toEqual([2, failed]);
+  expect([json.code, JSON.parse(json.stdout)]).toEqual([2, { ...failed, standing: expect.anything() }]);
 });
 
 test.each([

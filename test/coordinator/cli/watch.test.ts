@@ -63,6 +63,7 @@ const clearBelow = '\u001b[J';
 
 const slot = {
   serials: [],
+  standing: { word: 'ok', notes: [], severity: 'good', since: null, reason: null },
   ...{ server: 'gluster1', path: '/bricks/b1', tags: [], problem: null, disk: null },
   ...{ isFresh: true, sizeBytes: 1024, freeBytes: 1024, bricks: [] },
 };

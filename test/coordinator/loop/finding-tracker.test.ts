@@ -1,9 +1,13 @@
 // What is remembered of findings outlives the coordinator: since when they are known, and what people have muted.
+
 import { expect, test } from 'vitest';
+import { returnMs } from '../../../coordinator/core/health/follow-findings.ts';
 import { makeFinding } from '../../../coordinator/core/health/make-finding.ts';
 import { createFindingTracker } from '../../../coordinator/loop/finding-tracker.ts';
 import { openStore } from '../../../coordinator/store/open-store.ts';
+import { dayMs } from '../../../shared/lib/time.ts';
 import type { Mute } from '../../../shared/model/findings/mute.ts';
+import { buildState, morning } from '../../support/clusters/cluster-builder.ts';
 import { createManualClock } from '../../support/runtime/manual-clock.ts';
 import { inNewStateDirectory, recordingLog } from '../store/samples.ts';
 
@@ -81,4 +85,27 @@ test('a thousand mutes are enough', () => {
   const { watch } = inMemory(mutes);
   expect(() => watch.mute(request, 'carol')).toThrow(/^there are 1000 mutes, which is the maximum/);
   expect(watch.mutes()).toHaveLength(1_000);
+});
+
+test.each([
+  ['a dead server ends when it reports again', 'server-dead', 'gluster1', 1, 0],
+  ['a brick lasts while it may still be the same outage', 'brick-down', 'gluster1:/b', returnMs - 1, 1],
+  ['a brick ends when it is resolved', 'brick-down', 'gluster1:/b', returnMs, 0],
+  ['a warning lasts, because it may recur', 'volume-low-on-space', 'films', returnMs, 1],
+] as const)('the mute of %s', async (_, code, subject, goneMs, left) => {
+  const clock = createManualClock(morning - 1);
+  const store = openStore({ directory: ':memory:', log: recordingLog().log });
+  const watch = createFindingTracker({ store, clock, mutes: [] });
+  const state = buildState({ servers: { gluster1: {} }, volumes: {} });
+  const mute = () => watch.mute({ code, subject, reason: null, forMs: dayMs }, 'carol');
+  watch.follow([makeFinding(code, subject, 'it is wrong')]);
+  mute();
+  watch.follow([]);
+  await clock.advance(goneMs);
+  watch.endMutes([], state);
+  expect(watch.mutes()).toHaveLength(left);
+  // This one is for the next time.
+  mute();
+  watch.endMutes([], state);
+  expect(watch.mutes()).toHaveLength(1);
 });

@@ -106,8 +106,27 @@ const laws: Law[] = [
         'coordinator/standby/members/running-group.ts',
         'coordinator/core/what-if',
         'types of coordinator/api',
+        'coordinator/columns',
       ],
       ...['node:', 'npm:'],
+    ],
+  },
+  // The page and the command share them, so they load no schemas.
+  {
+    folder: 'coordinator/columns',
+    only: [
+      ...['types of coordinator/api', 'types of shared/model', 'shared/lib'],
+      ...[
+        'access-roles',
+        'findings/severity',
+        'plan/journal-events',
+        'plan/plan-statuses',
+        'volume/scrub-words',
+        'volume/usage-words',
+        'volume/volume-words',
+      ]
+        .concat('report/heal-reasons', 'report/load-words', 'report/mount-words')
+        .map((name) => `shared/model/${name}.ts`),
     ],
   },
   // The page runs in a browser. From the rest of the code it only uses types and pure modules.
@@ -117,6 +136,7 @@ const laws: Law[] = [
       ...[
         'types of coordinator/api',
         'types of shared/model',
+        'coordinator/columns',
         'shared/lib',
         'preact',
         'uplot',

@@ -63,7 +63,11 @@ const stackedAmong = memoize((disks: readonly SeenDisk[]): ReadonlyMap<string, S
 });
 
 function isOn({ mountPoint, disk: declared }: Slot, server: ClusterServer, disk: SeenDisk): boolean {
-  const awaited = declared == null || declared.state === 'mounted' ? undefined : findDisk(server, declared);
+  // The inventory is older than the slots, so it may lack the mount of a disk that was just formatted.
+  const isListed =
+    declared?.state === 'mounted' &&
+    disksOf(server).some(({ mountPoints }) => mountPoints.includes(mountPoint));
+  const awaited = declared == null || isListed ? undefined : findDisk(server, declared);
   return stackOn(server, disk).some((each) => each === awaited || each.mountPoints.includes(mountPoint));
 }
 

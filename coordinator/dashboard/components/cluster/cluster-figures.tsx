@@ -50,9 +50,9 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
         },
         {
           name: 'Time until a volume is full',
-          value: <FullWhen fullAt={first?.outOfSpaceAt ?? null} />,
+          value: <FullWhen fullAt={first?.outOfSpaceAt ?? null} isFull={first?.isFull === true} />,
           note:
-            first?.outOfSpaceAt == null ? (
+            first === null || (first.outOfSpaceAt === null && !first.isFull) ? (
               'no forecast'
             ) : (
               <a href={linkTo('volumes', first.name)}>{first.name}</a>

@@ -1,17 +1,10 @@
 // The leader and its followers.
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { GroupView, MemberView } from '../../../api/views/group-view.ts';
-import { Badge, type Tone } from '../elements/badge.tsx';
+import { State } from '../elements/badge.tsx';
+import type { Column } from '../elements/field-column.tsx';
 import { Section } from '../elements/headings.tsx';
-import { type Column, Table } from '../elements/table.tsx';
-
-const tones: Record<MemberView['state'], Tone> = {
-  leader: 'good',
-  follower: 'quiet',
-  stuck: 'warning',
-  offline: 'critical',
-  unknown: 'quiet',
-};
+import { Table } from '../elements/table.tsx';
 
 /** Versions are shown only if they differ, as during an upgrade. */
 export function Coordinators({ group: { members } }: { group: GroupView }) {
@@ -26,7 +19,7 @@ export function Coordinators({ group: { members } }: { group: GroupView }) {
         </>
       ),
     },
-    { title: 'State', cell: ({ state }) => <Badge tone={tones[state]}>{state}</Badge> },
+    { title: 'State', cell: ({ standing }) => <State of={standing} /> },
     { title: 'Lag', isNumber: true, cell: ({ lag }) => (lag === null ? '–' : counted(lag, 'change')) },
   ];
   return (

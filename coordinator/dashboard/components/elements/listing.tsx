@@ -1,7 +1,8 @@
 // A list with pages. The server applies the filters, and only one page is loaded at a time.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { readAll } from '../../client/csv.ts';
+import type { Field } from '../../../columns/field.ts';
+import { readAll, rowsOf } from '../../client/csv.ts';
 import type { Filters, Listed, Question } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { CsvButton } from '../forms/action.tsx';
@@ -13,8 +14,8 @@ interface Props<T> {
   readonly filters?: Filters;
   /** Shown if there are no matching items. */
   readonly nothing: ComponentChildren;
-  /** The name of the CSV file with all pages. Without it, the list has no such button. */
-  readonly file?: string;
+  /** The name and the columns of the CSV file with all pages. Without them, the list has no such button. */
+  readonly file?: readonly [name: string, fields: readonly Field<T>[]];
   /** The filters of that file, if they differ. */
   readonly fileFilters?: Filters;
   readonly children: (items: readonly T[], at: number) => ComponentChildren;
@@ -45,8 +46,10 @@ export function Listing<T extends object>({
           {file !== undefined && page.items.length > 0 && (
             <p class="export">
               <CsvButton
-                name={file}
-                rows={() => readAll((position) => question({ ...fileFilters, ...position }))}
+                name={file[0]}
+                rows={async () =>
+                  rowsOf(file[1], await readAll((position) => question({ ...fileFilters, ...position })))
+                }
               />
             </p>
           )}

@@ -88,7 +88,8 @@ export function OutOf({ part, total }: { part: number | undefined; total: number
 }
 
 /** Shows when something will probably be full: `13 days`. */
-export function FullWhen({ fullAt }: { fullAt: FullAt | null }) {
+export function FullWhen({ fullAt, isFull = false }: { fullAt: FullAt | null; isFull?: boolean }) {
+  if (isFull) return <strong class="quantity lacking">full now</strong>;
   if (fullAt === null)
     return (
       <span class="unknown" title="No forecast: usage is not growing, or the history is too short">

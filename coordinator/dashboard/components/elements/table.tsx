@@ -1,23 +1,15 @@
-// A table. Columns with `isExtra` are hidden on phones, because the screen of the item shows the same data.
+// A table. Its `fields` are those of the command, and its `columns` follow them.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useFilters } from '../../client/route.ts';
 import { Nothing } from './answered.tsx';
+import type { Column, FieldChoice } from './field-column.tsx';
+import { columnsOf } from './field-column.tsx';
 
-export interface Column<T> {
-  readonly title: string;
-  readonly cell: (item: T) => ComponentChildren;
-  /** Aligns the column to the right. */
-  readonly isNumber?: boolean;
-  readonly isExtra?: boolean;
-  /** The order of the list when the title is selected. Without it, the column cannot be sorted. */
-  readonly order?: string;
-}
-
-interface Props<T> {
+interface Props<T> extends FieldChoice<T> {
   /** Describes the table for screen readers. */
   readonly caption: string;
-  readonly columns: readonly Column<T>[];
+  readonly columns?: readonly Column<T>[];
   readonly items: readonly T[];
   /** Shown instead of a table without items. */
   readonly nothing?: ComponentChildren;
@@ -30,15 +22,17 @@ interface Props<T> {
 
 export function Table<T>({
   caption,
-  columns,
+  columns: own = [],
   items,
   nothing,
   keyOf,
   atOnce = items.length,
   order,
+  ...choice
 }: Props<T>) {
   const [more, setMore] = useState(0);
   if (items.length === 0 && nothing !== undefined) return <Nothing>{nothing}</Nothing>;
+  const columns = [...columnsOf(choice, items), ...own];
   const shown = atOnce + more;
   return (
     <>

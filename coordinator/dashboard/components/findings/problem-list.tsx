@@ -7,7 +7,7 @@ import type { Problem } from '../../client/problems.ts';
 import { isCommandOffered } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { Badge } from '../elements/badge.tsx';
-import { Since, Size } from '../elements/quantities.tsx';
+import { Since } from '../elements/quantities.tsx';
 import { Linked, Sentence } from '../elements/text.tsx';
 import { PlanActions } from '../plans/plan-actions.tsx';
 import { Consequences } from './finding-card.tsx';
@@ -42,7 +42,6 @@ function Approval({ plan }: { plan: ListedPlan }) {
         <p class="remedy">
           <Linked text={plan.reasons[0] ?? ''} />
         </p>
-        <Effect plan={plan} />
         <PlanActions plan={plan} />
       </div>
     </article>
@@ -60,7 +59,7 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
         <p class="remedy">
           <Since at={since} /> · <a href={linkTo('findings', null, { code })}>{code}</a>
         </p>
-        {plan === null ? (
+        {plan === null && (
           <p class="remedy">
             {wordsBeforeCommand(finding)}{' '}
             {command !== undefined && !isButton && (
@@ -69,8 +68,6 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
               </>
             )}
           </p>
-        ) : (
-          <Effect plan={plan} />
         )}
         <Consequences of={consequences} most={3} />
         <div class="actions">
@@ -79,16 +76,5 @@ function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPl
         </div>
       </div>
     </article>
-  );
-}
-
-/** Shows `the plan adds 7.8 TiB with 3 bricks`. Empty for a plan that adds no space. */
-function Effect({ plan: { before, after } }: { plan: ListedPlan }) {
-  const addedBytes = after.sizeBytes - before.sizeBytes;
-  if (addedBytes <= 0) return null;
-  return (
-    <p class="remedy">
-      the plan adds <Size bytes={addedBytes} /> with {after.bricks - before.bricks} bricks
-    </p>
   );
 }

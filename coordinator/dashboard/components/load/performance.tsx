@@ -1,21 +1,12 @@
 // The load of the disks and processes of a volume or a host.
-import {
-  describeDevice,
-  describeGaps,
-  describeProcess,
-  describeVolumes,
-  diskFigures,
-  type Figure,
-  processFigures,
-} from '../../../../shared/model/report/load-words.ts';
+import { describeGaps } from '../../../../shared/model/report/load-words.ts';
 import type { DiskLoadView, IostatView, ProcessLoadView } from '../../../api/views/iostat-view.ts';
+import { diskLoadFields, processLoadFields } from '../../../columns/load.ts';
 import { type Filters, questions } from '../../client/questions.ts';
-import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { Answered, Nothing } from '../elements/answered.tsx';
 import { Section } from '../elements/headings.tsx';
-import { type Column, Table } from '../elements/table.tsx';
-import { Path } from '../elements/text.tsx';
+import { Table } from '../elements/table.tsx';
 import { LoadCharts } from './load-charts.tsx';
 
 const shownAtOnce = 6;
@@ -44,8 +35,6 @@ export function Performance({ of, nothing }: { of: Filters; nothing?: string }) 
 }
 
 function LoadTables({ view: { disks, processes } }: { view: IostatView }) {
-  const host = ({ server }: { server: string }) => <a href={linkTo('servers', server)}>{server}</a>;
-  const volumes = { title: 'Volumes', isExtra: true, cell: describeVolumes };
   return (
     <>
       {disks.length > 0 && (
@@ -54,12 +43,8 @@ function LoadTables({ view: { disks, processes } }: { view: IostatView }) {
           items={disks}
           atOnce={shownAtOnce}
           keyOf={({ server, device }) => `${server} ${device}`}
-          columns={[
-            { title: 'Server', cell: host },
-            { title: 'Disk', cell: describeDevice },
-            volumes,
-            ...columnsOf(diskFigures),
-          ]}
+          fields={diskLoadFields}
+          onPhone={['disk', 'latency', 'busy']}
         />
       )}
       {processes.length > 0 && (
@@ -68,30 +53,10 @@ function LoadTables({ view: { disks, processes } }: { view: IostatView }) {
           items={processes}
           atOnce={shownAtOnce}
           keyOf={({ server, pid }) => `${server} ${pid}`}
-          columns={[
-            { title: 'Host', cell: host },
-            { title: 'Process', cell: (each) => <Path of={describeProcess(each)} /> },
-            volumes,
-            { title: 'PID', isNumber: true, isExtra: true, cell: ({ pid }) => pid },
-            ...columnsOf(processFigures),
-          ]}
+          fields={processLoadFields}
+          onPhone={['process', 'memory', 'cpu']}
         />
       )}
     </>
   );
-}
-
-/** A phone has room for the last two. */
-function columnsOf<K extends string>(
-  figures: readonly Figure<K>[],
-): Column<Record<NoInfer<K>, number | null>>[] {
-  return figures.map(([key, title, format], index) => ({
-    title,
-    isNumber: true,
-    isExtra: index < figures.length - 2,
-    cell(item) {
-      const value = item[key];
-      return value === null ? '–' : format(value);
-    },
-  }));
 }

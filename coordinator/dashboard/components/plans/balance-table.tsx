@@ -1,9 +1,9 @@
 // The effect of a rebalance: the usage of each subvolume before and after it, the data to move, and the expected duration.
 import type { Balance } from '../../../../shared/model/plan/plan.ts';
+import { balanceFields } from '../../../columns/plans.ts';
 import { Figures } from '../elements/figures.tsx';
 import { Duration, Size } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { barColumn, FreePercent, sizeColumn } from '../space/space-bar.tsx';
 
 const shownAtOnce = 25;
 
@@ -28,33 +28,9 @@ export function BalanceTable({ balance: { subvolumes, movingBytes, expectedMs } 
         items={subvolumes}
         atOnce={shownAtOnce}
         keyOf={({ index }) => String(index)}
-        columns={[
-          { title: '#', cell: ({ index }) => index + 1 },
-          {
-            title: '% free before',
-            isNumber: true,
-            cell: ({ sizeBytes, freeBytesBefore }) => (
-              <FreePercent value={percentOf(freeBytesBefore, sizeBytes)} />
-            ),
-          },
-          barColumn('Used after', ({ sizeBytes, freeBytesAfter }) => ({
-            sizeBytes,
-            freeBytes: freeBytesAfter,
-          })),
-          {
-            title: '% free after',
-            isNumber: true,
-            cell: ({ sizeBytes, freeBytesAfter }) => (
-              <FreePercent value={percentOf(freeBytesAfter, sizeBytes)} />
-            ),
-          },
-          sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
-        ]}
+        fields={balanceFields}
+        onPhone={['used-before', 'used-after']}
       />
     </>
   );
-}
-
-function percentOf(bytes: number, sizeBytes: number): number | null {
-  return sizeBytes === 0 ? null : (100 * bytes) / sizeBytes;
 }

@@ -1,10 +1,9 @@
 // All slots considered, and why each was chosen or not.
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { Candidate } from '../../../../shared/model/plan/plan.ts';
-import { linkTo } from '../../client/route.ts';
+import { candidateFields } from '../../../columns/plans.ts';
 import { Badge, type Tone } from '../elements/badge.tsx';
 import { Table } from '../elements/table.tsx';
-import { sizeColumn } from '../space/space-bar.tsx';
 
 const order = ['chosen', 'possible', 'refused'] as const;
 const tones: Readonly<Record<Candidate['verdict'], Tone>> = {
@@ -31,19 +30,9 @@ export function Candidates({ candidates }: { candidates: readonly Candidate[] })
         items={sorted}
         atOnce={shownAtOnce}
         keyOf={({ server, slot }) => `${server}:${slot}`}
-        columns={[
-          {
-            title: 'Slot',
-            cell: ({ server, slot }) => (
-              <>
-                <a href={linkTo('servers', server)}>{server}</a> <code>{slot}</code>
-              </>
-            ),
-          },
-          { title: 'Verdict', cell: ({ verdict }) => <Badge tone={tones[verdict]}>{verdict}</Badge> },
-          { title: 'Reason', cell: ({ reason }) => reason },
-          sizeColumn('Free for a brick', ({ freeBytes }) => freeBytes, { isExtra: true }),
-        ]}
+        fields={candidateFields}
+        looks={{ verdict: { cell: ({ verdict }) => <Badge tone={tones[verdict]}>{verdict}</Badge> } }}
+        onPhone={['slot', 'verdict', 'reason']}
       />
     </div>
   );

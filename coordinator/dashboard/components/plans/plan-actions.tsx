@@ -6,7 +6,7 @@ import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
-import { Linked } from '../elements/text.tsx';
+import { Linked, Sentence } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
@@ -22,6 +22,7 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   const path = `/v1/plans/${encodeURIComponent(id)}` as const;
   return (
     <>
+      {status === 'proposed' && <Proposal plan={plan} />}
       {isShown(plan) && <Stakes of={plan.stakes} />}
       {(status === 'proposed' || isShown(plan)) && <Risks of={plan.risks} />}
       <p class="actions">
@@ -44,6 +45,32 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
         )}
         {!isShown(plan) && <a href={linkTo('plans', id)}>View plan</a>}
       </p>
+    </>
+  );
+}
+
+/** What an approval approves, and what the plan will still wait for. */
+export function Proposal({ plan }: { plan: PlanSummary }) {
+  const { purpose, effect, waits } = plan;
+  return (
+    <>
+      {!isShown(plan) && (
+        <p class="remedy">
+          Plan: {purpose}
+          {effect !== null && `; it ${effect}`}
+        </p>
+      )}
+      <Waits of={waits} />
+    </>
+  );
+}
+
+export function Waits({ of }: { of: readonly string[] }) {
+  return (
+    <>
+      {of.map((wait) => (
+        <Sentence key={wait} text={`After the approval, ${wait}.`} />
+      ))}
     </>
   );
 }

@@ -15,6 +15,7 @@ import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
 import { ChoiceForm } from './choice-form.tsx';
 import { DetailTables } from './detail-tables.tsx';
+import { Waits } from './plan-actions.tsx';
 import { PlanEffect } from './plan-effect.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
@@ -116,6 +117,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
       <Stakes of={plan?.stakes} />
       <Risks of={plan?.risks} />
+      {plan !== null && <Waits of={preview.waits} />}
       {plan !== null && needsName && (
         <TextField label={`Type ${decision.volume} to confirm`} value={typed} onInput={setTyped} />
       )}

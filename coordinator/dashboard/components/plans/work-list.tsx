@@ -1,7 +1,7 @@
 // Plans in progress, with the time left.
 import type { ListedPlan } from '../../../api/views/plan-view.ts';
 import { linkTo } from '../../client/route.ts';
-import { PlanBadge } from '../elements/state-badges.tsx';
+import { State } from '../elements/badge.tsx';
 import { PlanActions } from './plan-actions.tsx';
 import { JobFacts, Progress } from './progress.tsx';
 
@@ -11,7 +11,8 @@ export function WorkList({ plans }: { plans: readonly ListedPlan[] }) {
       {plans.map((plan) => (
         <article class="row" key={plan.id}>
           <p class="sentence">
-            <a href={linkTo('plans', plan.id)}>{plan.purpose}</a> <PlanBadge status={plan.status} />
+            <a href={linkTo('plans', plan.id)}>{plan.purpose}</a>{' '}
+            <State of={plan.standing} isExplained={plan.standing.reason !== null} />
           </p>
           <WorkDone plan={plan} />
           <PlanActions plan={plan} />

@@ -2,31 +2,13 @@
 import { useState } from 'preact/hooks';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { DiskView } from '../../../api/views/disk-view.ts';
+import { diskFields } from '../../../columns/places.ts';
 import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
-import { linkTo } from '../../client/route.ts';
-import { Badge } from '../elements/badge.tsx';
+import type { Column } from '../elements/field-column.tsx';
 import { Listing } from '../elements/listing.tsx';
-import { type Column, Table } from '../elements/table.tsx';
-import { sizeColumn } from '../space/space-bar.tsx';
+import { Table } from '../elements/table.tsx';
 import { AddDisks } from './add-disks.tsx';
-
-const smartTones = {
-  passed: 'good',
-  warning: 'warning',
-  failing: 'critical',
-  asleep: 'quiet',
-  unknown: 'quiet',
-} as const;
-
-const serverColumn: Column<DiskView> = {
-  title: 'Server',
-  cell: ({ server, isFresh }) => (
-    <>
-      <a href={linkTo('servers', server)}>{server}</a> {!isFresh && <Badge tone="critical">offline</Badge>}
-    </>
-  ),
-};
 
 export function DiskList({ server }: { server?: string }) {
   /** As `SERVER:DEVICE`, from any page of the list. */
@@ -63,7 +45,7 @@ export function DiskList({ server }: { server?: string }) {
       question={questions.disks}
       filters={{ server }}
       nothing="No known disks."
-      {...(server === undefined && { file: 'disks' })}
+      {...(server === undefined && { file: ['disks', diskFields] as const })}
     >
       {(disks) => (
         <>
@@ -82,16 +64,10 @@ export function DiskList({ server }: { server?: string }) {
             caption="Disks"
             items={disks}
             keyOf={nameOf}
-            columns={[
-              ...(disks.some(canAdd) ? [selectColumn] : []),
-              ...(server === undefined ? [serverColumn] : []),
-              { title: 'Device', cell: ({ device }) => <code>{device}</code> },
-              { title: 'Serial', isExtra: server === undefined, cell: ({ serial }) => serial ?? '–' },
-              { ...sizeColumn<DiskView>('Size', ({ sizeBytes }) => sizeBytes), isExtra: true },
-              { title: 'Use', cell: (disk) => <Use disk={disk} /> },
-              { title: 'Slots', isExtra: true, cell: ({ slots }) => <code>{slots.join(', ')}</code> },
-              { title: 'SMART', cell: ({ smart }) => <Health smart={smart} /> },
-            ]}
+            fields={diskFields}
+            looks={server === undefined ? {} : { server: false }}
+            onPhone={['device', 'use', ...(server === undefined ? [] : ['serial'])]}
+            columns={disks.some(canAdd) ? [selectColumn] : []}
           />
         </>
       )}
@@ -124,23 +100,4 @@ function Selection({ blank, selected, onSelect, onAdd }: SelectionProps) {
 
 function nameOf({ server, device }: DiskView): string {
   return `${server}:${device}`;
-}
-
-function Use({ disk: { use, volumes, sentence } }: { disk: DiskView }) {
-  return (
-    <>
-      {use} {volumes.length > 0 && `(${volumes.join(', ')})`}
-      {(use === 'other' || use === 'unknown') && <p class="fine">{sentence}</p>}
-    </>
-  );
-}
-
-function Health({ smart }: Pick<DiskView, 'smart'>) {
-  if (smart === null) return <span title="Needs the package smartmontools on the server">–</span>;
-  return (
-    <>
-      <Badge tone={smartTones[smart.health]}>{smart.health}</Badge>
-      {smart.detail !== null && <p class="fine">{smart.detail}</p>}
-    </>
-  );
 }

@@ -32,9 +32,11 @@ export function ServerChanges({ server: { name } }: { server: ServerView }) {
           )}
         </div>
       </Section>
-      <Section title="Remove from the pool">
-        <PlanPreview choices={[retirePlanFor(name)]} />
-      </Section>
+      {maintenance?.server !== name && (
+        <Section title="Remove from the pool">
+          <PlanPreview choices={[retirePlanFor(name)]} />
+        </Section>
+      )}
     </>
   );
 }

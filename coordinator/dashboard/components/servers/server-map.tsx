@@ -1,8 +1,8 @@
 // All servers as a map: one cell each, in rows by zone. It shows at a glance which ones have a problem, and whether these share a rack.
 import { useState } from 'preact/hooks';
 import type { ServerMapView } from '../../../api/views/server-map-view.ts';
+import { labelOf } from '../../../columns/field.ts';
 import { linkTo } from '../../client/route.ts';
-import type { Tone } from '../elements/badge.tsx';
 import { Select } from '../forms/controls.tsx';
 import { spaceTone } from '../space/space-bar.tsx';
 
@@ -75,9 +75,11 @@ export function ServerMap({ servers }: { servers: readonly MapServer[] }) {
 }
 
 function Cell({ server, view, children }: { server: MapServer; view: View; children: string }) {
-  const { name, isFresh, usedPercent } = server;
-  const label = `${name}: ${stateOf(server)}${usedPercent === null ? '' : `, fullest disk ${usedPercent}% used`}`;
-  const tone = isFresh ? toneOf(server, view) : 'offline';
+  const { name, standing, usedPercent } = server;
+  const label = `${name}: ${labelOf(standing)}${usedPercent === null ? '' : `, fullest disk ${usedPercent}% used`}`;
+  const shown =
+    view === 'disk' ? spaceTone(usedPercent === null ? null : 100 - usedPercent) : standing.severity;
+  const tone = standing.word === 'offline' ? 'offline' : shown;
   return (
     // The list of servers has the same links. On the map, a thousand of them would be in the way of the keyboard.
     <a
@@ -91,18 +93,6 @@ function Cell({ server, view, children }: { server: MapServer; view: View; child
       {children !== '' && <span class="unseen"> {label}</span>}
     </a>
   );
-}
-
-function stateOf({ isFresh, critical, warning }: MapServer): string {
-  if (!isFresh) return 'offline';
-  if (critical > 0) return `${critical} critical`;
-  return warning > 0 ? `${warning} warning` : 'healthy';
-}
-
-function toneOf({ critical, warning, usedPercent }: MapServer, view: View): Tone {
-  if (view === 'disk') return spaceTone(usedPercent === null ? null : 100 - usedPercent);
-  if (critical > 0) return 'critical';
-  return warning > 0 ? 'warning' : 'good';
 }
 
 /** Returns the start that all `names` share, without digits at its end. It is empty for a single name. */

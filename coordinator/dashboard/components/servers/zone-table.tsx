@@ -1,9 +1,8 @@
 // The zones within another one, with their content. Selecting one opens the next level.
 import type { ZoneView } from '../../../api/views/zone-view.ts';
+import { zoneFields } from '../../../columns/servers.ts';
 import { linkTo } from '../../client/route.ts';
-import { OutOf } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { spaceColumns } from '../space/space-bar.tsx';
 
 const shownAtOnce = 12;
 
@@ -17,24 +16,14 @@ export function ZoneTable({ zones, around }: { zones: readonly ZoneView[]; aroun
       items={shown}
       keyOf={({ zone }) => zone ?? ''}
       atOnce={shownAtOnce}
-      columns={[
-        {
-          title: 'Zone',
+      fields={zoneFields}
+      looks={{
+        zone: {
           cell: ({ zone }) =>
             zone === null ? 'no zone' : <a href={linkTo('servers', null, { zone })}>{zone}</a>,
         },
-        ...spaceColumns,
-        {
-          title: 'Servers online',
-          isNumber: true,
-          cell: ({ servers }) => <OutOf part={servers.fresh} total={servers.total} />,
-        },
-        {
-          title: 'Bricks up',
-          isNumber: true,
-          cell: ({ bricks }) => <OutOf part={bricks.up} total={bricks.total} />,
-        },
-      ]}
+      }}
+      onPhone={['free', 'servers-online', 'bricks-up']}
     />
   );
 }

@@ -2,8 +2,8 @@
 import { useState } from 'preact/hooks';
 import type { NewShareKeyView, ShareKeyView } from '../../../api/views/s3-view.ts';
 import type { ShareView } from '../../../api/views/share-view.ts';
+import { keyFields } from '../../../columns/shares.ts';
 import { Section } from '../elements/headings.tsx';
-import { Ago } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
 import { Sentence } from '../elements/text.tsx';
 import { Action, DeleteAction } from '../forms/action.tsx';
@@ -53,10 +53,10 @@ function Keys({ share, keys }: { share: string; keys: readonly ShareKeyView[] })
       items={keys}
       nothing="No keys."
       keyOf={({ name }) => name}
+      fields={keyFields}
+      looks={{ name: false }}
+      onPhone={['created']}
       columns={[
-        { title: 'Access key', cell: ({ accessKey }) => accessKey },
-        { title: 'Created', cell: ({ createdAt }) => <Ago at={createdAt} /> },
-        { title: 'Created by', isExtra: true, cell: ({ createdBy }) => createdBy },
         {
           title: 'Action',
           isNumber: true,

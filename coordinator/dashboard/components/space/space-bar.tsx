@@ -1,21 +1,16 @@
-// Used and free space: as a bar, as a percentage, and as columns of a table.
+// Used and free space: as a bar and as a percentage.
 import { usedPercent } from '../../../../shared/lib/percent.ts';
-import type { ServerSummary } from '../../../api/views/server-view.ts';
 import type { Tone } from '../elements/badge.tsx';
-import { Percent, Size } from '../elements/quantities.tsx';
-import type { Column } from '../elements/table.tsx';
+import { Percent } from '../elements/quantities.tsx';
 
-interface Space {
-  readonly sizeBytes?: number | null;
-  readonly freeBytes?: number | null;
-  readonly isFilled?: boolean;
-}
-
-function SpaceBar({ isFilled, ...space }: Space) {
-  const freePercent = freePercentOf(space);
+/** Shows the used percentage with a bar, which phones do not show. */
+export function Used({ freePercent, isFilled = false }: { freePercent: number | null; isFilled?: boolean }) {
   return (
-    <span class={`space-bar ${spaceTone(freePercent, isFilled)}`} aria-hidden="true">
-      <span style={{ width: `${100 - (freePercent ?? 100)}%` }} />
+    <span class="used">
+      <span class={`space-bar extra ${spaceTone(freePercent, isFilled)}`} aria-hidden="true">
+        <span style={{ width: `${100 - (freePercent ?? 100)}%` }} />
+      </span>
+      <UsedPercent freePercent={freePercent} isFilled={isFilled} />
     </span>
   );
 }
@@ -51,11 +46,6 @@ export function FilledNote() {
   );
 }
 
-/** Returns the free percentage of `space`; null if it is unknown. */
-export function freePercentOf(space: Space | null): number | null {
-  return !space?.sizeBytes || space.freeBytes == null ? null : (100 * space.freeBytes) / space.sizeBytes;
-}
-
 /**
  * Below 10%, Gluster places new files on other subvolumes. Below 20%, the default policy plans an expansion. A subvolume that `isFilled`
  * needs neither.
@@ -65,28 +55,3 @@ export function spaceTone(freePercent: number | null, isFilled = false): Tone {
   if (freePercent < 10) return 'critical';
   return freePercent < 20 ? 'warning' : 'good';
 }
-
-/** Returns a column with a bar, which phones do not show. */
-export function barColumn<T>(title: string, spaceOf: (item: T) => Space | null): Column<T> {
-  return { title, isExtra: true, cell: (item) => <SpaceBar {...spaceOf(item)} /> };
-}
-
-export function sizeColumn<T>(
-  title: string,
-  bytesOf: (item: T) => number | null,
-  { isExtra = false } = {},
-): Column<T> {
-  return { title, isNumber: true, isExtra, cell: (item) => <Size bytes={bytesOf(item)} /> };
-}
-
-/** The columns that the lists of servers and of zones share. */
-export const spaceColumns: readonly Column<Pick<ServerSummary, 'space'>>[] = [
-  barColumn('Used', ({ space }) => space),
-  sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
-  {
-    title: 'Free (fullest disk)',
-    isNumber: true,
-    isExtra: true,
-    cell: ({ space }) => <FreePercent value={space?.leastFreePercent} />,
-  },
-];

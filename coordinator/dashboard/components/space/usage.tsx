@@ -1,24 +1,29 @@
 // What takes the space of a volume and of its disks.
 import {
   amountTitles,
+  describeAge,
   describeAmount,
-  describeOrigin,
   describeUnscanned,
   describeWasteAmount,
-  diskPartTitles,
   trashTitle,
   wasteTitle,
 } from '../../../../shared/model/volume/usage-words.ts';
-import type { DiskUsageView } from '../../../api/views/disk-usage-view.ts';
-import type { PathUsage, UsageView } from '../../../api/views/usage-view.ts';
+import type { UsageView } from '../../../api/views/usage-view.ts';
+import type { Field } from '../../../columns/field.ts';
+import {
+  directoryFields,
+  diskUsageFields,
+  fileFields,
+  leftoverFields,
+  leftoversOn,
+} from '../../../columns/load.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { Answered } from '../elements/answered.tsx';
 import { Section } from '../elements/headings.tsx';
-import { Ago, Size } from '../elements/quantities.tsx';
+import { Ago } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { Path, Remark } from '../elements/text.tsx';
-import { sizeColumn } from './space-bar.tsx';
+import { Remark } from '../elements/text.tsx';
 
 const shownAtOnce = 8;
 
@@ -60,66 +65,17 @@ function Scanned({ usage }: { usage: UsageView }) {
           </span>
         )}
       </p>
-      <Paths title="Largest directories" rows={usage.directories} />
-      <Paths title="Largest files" rows={usage.largestFiles} />
-      <Disks disks={usage.disks} />
+      <Rows caption="Largest directories" fields={directoryFields} items={usage.directories} />
+      <Rows caption="Largest files" fields={fileFields} items={usage.largestFiles} />
+      <Rows caption="Used space of each disk" fields={diskUsageFields} items={usage.disks} />
+      <Rows caption="Leftovers" fields={leftoverFields} items={leftoversOn(usage.disks)} />
+      <Remark text={describeAge(usage.volume)} />
     </>
   );
 }
 
-function Paths({ title, rows }: { title: string; rows: readonly PathUsage[] }) {
-  if (rows.length === 0) return null;
-  return (
-    <Table<PathUsage>
-      caption={title}
-      items={rows}
-      atOnce={shownAtOnce}
-      keyOf={({ path }) => path}
-      columns={[
-        { title, cell: ({ path }) => <Path of={path} /> },
-        {
-          title: 'Size',
-          isNumber: true,
-          cell: ({ bytes, isPartial }) => (
-            <>
-              {isPartial && 'at least '}
-              <Size bytes={bytes} />
-            </>
-          ),
-        },
-      ]}
-    />
-  );
-}
-
-function Disks({ disks }: { disks: readonly DiskUsageView[] }) {
-  return (
-    <Table<DiskUsageView>
-      caption="Used space of each disk"
-      items={disks}
-      atOnce={shownAtOnce}
-      keyOf={({ server, mountPoint }) => `${server}:${mountPoint}`}
-      columns={[
-        { title: 'Disk', cell: (disk) => <Disk disk={disk} /> },
-        ...diskPartTitles.map(([key, title]) =>
-          sizeColumn<DiskUsageView>(title, (disk) => disk[key], {
-            isExtra: key !== 'usedBytes' && key !== 'ownBytes',
-          }),
-        ),
-      ]}
-    />
-  );
-}
-
-function Disk({ disk: { server, mountPoint, leftovers } }: { disk: DiskUsageView }) {
-  return (
-    <>
-      {server} <Path of={mountPoint} />
-      {leftovers.map(({ path, bytes, volume }) => (
-        <p key={path} class="fine">
-          <Path of={path} />: <Size bytes={bytes} /> from {describeOrigin(volume)}
-        </p>
-      ))}
-    </>
-  );
+function Rows<T>(table: { caption: string; fields: readonly Field<T>[]; items: readonly T[] }) {
+  if (table.items.length === 0) return null;
+  const keyOf = (item: T) => String(table.fields[0]?.value(item));
+  return <Table {...table} atOnce={shownAtOnce} keyOf={keyOf} onPhone={['size', 'used', 'this-volume']} />;
 }

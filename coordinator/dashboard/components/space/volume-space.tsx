@@ -1,11 +1,12 @@
 // The space of a volume: free, reserved by Gluster, quota, added by a plan, and the time until it is full.
-import { planWords } from '../../../../shared/model/plan/plan-statuses.ts';
 import type { VolumeView } from '../../../api/views/volume-view.ts';
+import { labelOf } from '../../../columns/field.ts';
+import { freePercentOf } from '../../../columns/wording.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { type Figure, Figures } from '../elements/figures.tsx';
 import { FullRange, FullWhen, Size } from '../elements/quantities.tsx';
-import { FreePercent, freePercentOf, spaceTone, UsedPercent } from './space-bar.tsx';
+import { FreePercent, spaceTone, UsedPercent } from './space-bar.tsx';
 
 export function VolumeSpace({ volume }: { volume: VolumeView }) {
   const { value: plans } = useAnswer(questions.plans({ volume: volume.name, open: true }));
@@ -58,11 +59,11 @@ export function VolumeSpace({ volume }: { volume: VolumeView }) {
       ) : (
         'none'
       ),
-      note: growth && `plan ${planWords[growth.status]}`,
+      note: growth && `plan ${labelOf(growth.standing)}`,
     },
     {
       name: 'Full in',
-      value: <FullWhen fullAt={outOfSpaceAt} />,
+      value: <FullWhen {...volume} />,
       note:
         outOfSpaceAt === null ? (
           'no forecast'

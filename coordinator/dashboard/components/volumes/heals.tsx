@@ -1,14 +1,12 @@
 // The pending heals of a volume, with the repairs for those that waiting does not end. A volume without any has no such section.
-import { describeTrend } from '../../../../shared/model/report/heal-reasons.ts';
 import type { HealView } from '../../../api/views/heal-view.ts';
+import { backlogFields, healFields } from '../../../columns/volumes.ts';
 import { questions } from '../../client/questions.ts';
 import { repairPlanFor } from '../../client/repairs.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
-import { Ago } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
-import { Path } from '../elements/text.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
 const shownAtOnce = 10;
@@ -24,11 +22,8 @@ export function Heals({ volume }: { volume: string }) {
         items={bricks}
         atOnce={shownAtOnce}
         keyOf={({ brick }) => brick}
-        columns={[
-          { title: 'Brick', cell: ({ brick }) => <Path of={brick} /> },
-          { title: 'Pending', isNumber: true, cell: ({ pending }) => pending ?? 'unknown' },
-          { title: 'Trend', cell: ({ changePerMinute }) => describeTrend(changePerMinute) },
-        ]}
+        fields={backlogFields}
+        onPhone={['pending', 'trend']}
       />
       <Table<HealView['entries'][number]>
         caption="Oldest entries"
@@ -36,11 +31,9 @@ export function Heals({ volume }: { volume: string }) {
         atOnce={shownAtOnce}
         nothing="No paths yet."
         keyOf={({ subvolume, gfid, path }) => `${subvolume} ${gfid} ${path}`}
-        columns={[
-          { title: 'Path', cell: ({ path }) => <Path of={path} /> },
-          { title: 'First seen', cell: ({ since }) => <Ago at={since} /> },
-          { title: 'Reason', cell: ({ sentence }) => sentence },
-        ]}
+        fields={healFields}
+        looks={{ waiting: { title: 'First seen' } }}
+        onPhone={['waiting', 'reason']}
       />
       {!isComplete && entries.length > 0 && <p class="fine">Not all entries are listed.</p>}
       <PlanPreview

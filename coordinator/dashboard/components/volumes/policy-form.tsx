@@ -4,11 +4,11 @@ import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { counted } from '../../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../../shared/lib/duration.ts';
 import { settingsOf } from '../../../../shared/model/policy/policy-settings.ts';
+import { decisionWords } from '../../../../shared/model/volume/volume-words.ts';
 import type { PolicyPreviewView, PolicySettingView } from '../../../api/views/policy-preview-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { asRefusal, change, Refusal } from '../../client/client.ts';
 import { linkTo } from '../../client/route.ts';
-import { DecisionBadge } from '../elements/state-badges.tsx';
 import { Refusals } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Risks } from '../plans/risks.tsx';
@@ -140,8 +140,8 @@ function PolicyEffect({ preview }: { preview: PolicyPreviewView | Refusal }) {
     <ul class="effects" aria-label="Effect of the changes">
       {different.slice(0, shownAtOnce).map(({ volume, before, after, sentence }) => (
         <li key={volume}>
-          <a href={linkTo('volumes', volume)}>{volume}</a> <DecisionBadge kind={before} /> →{' '}
-          <DecisionBadge kind={after} />
+          <a href={linkTo('volumes', volume)}>{volume}</a> {decisionWords[before]} →{' '}
+          <strong>{decisionWords[after]}</strong>
           <p class="fine">{sentence}</p>
         </li>
       ))}

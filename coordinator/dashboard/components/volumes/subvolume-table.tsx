@@ -1,15 +1,17 @@
 // The subvolumes of a volume with their bricks.
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { SubvolumeView, VolumeView } from '../../../api/views/volume-view.ts';
+import { subvolumeFields } from '../../../columns/volumes.ts';
 import { linkTo } from '../../client/route.ts';
-import { Badge } from '../elements/badge.tsx';
+import { Badge, State } from '../elements/badge.tsx';
 import { Table } from '../elements/table.tsx';
 import { Path } from '../elements/text.tsx';
-import { barColumn, FilledNote, FreePercent, sizeColumn } from '../space/space-bar.tsx';
+import { FilledNote, Used } from '../space/space-bar.tsx';
 
 const shownAtOnce = 25;
 
-export function SubvolumeTable({ volume: { subvolumes, filledSubvolumes = [] } }: { volume: VolumeView }) {
+export function SubvolumeTable({ volume }: { volume: VolumeView }) {
+  const { subvolumes, filledSubvolumes } = volume;
   const isFilled = ({ index }: SubvolumeView) => filledSubvolumes.includes(index);
   return (
     <Table<SubvolumeView>
@@ -17,23 +19,21 @@ export function SubvolumeTable({ volume: { subvolumes, filledSubvolumes = [] } }
       items={subvolumes}
       atOnce={shownAtOnce}
       keyOf={({ index }) => String(index)}
-      columns={[
-        { title: '#', cell: ({ index }) => index + 1 },
-        barColumn('Used', (subvolume) => ({ ...subvolume, isFilled: isFilled(subvolume) })),
-        sizeColumn('Free', ({ freeBytes }) => freeBytes),
-        {
-          title: '% free',
-          isNumber: true,
-          cell: (subvolume) => (
+      fields={subvolumeFields(volume)}
+      looks={{
+        subvolume: { title: '#' },
+        used: {
+          cell: (each) => (
             <>
-              <FreePercent value={subvolume.freePercent} isFilled={isFilled(subvolume)} />
-              {isFilled(subvolume) && <FilledNote />}
+              <Used freePercent={each.freePercent} isFilled={isFilled(each)} />
+              {isFilled(each) && <FilledNote />}
             </>
           ),
         },
-        sizeColumn('Size', ({ sizeBytes }) => sizeBytes, { isExtra: true }),
-        { title: 'Bricks', cell: (subvolume) => <Bricks {...subvolume} /> },
-      ]}
+        note: false,
+      }}
+      onPhone={['used', 'free']}
+      columns={[{ title: 'Bricks', cell: (subvolume) => <Bricks {...subvolume} /> }]}
     />
   );
 }
@@ -46,13 +46,11 @@ function Bricks({ bricks, copies }: SubvolumeView) {
           <Badge tone={copies.canWrite ? 'warning' : 'critical'}>{copies.sentence}</Badge>
         </li>
       )}
-      {bricks.map(({ host, path, server, isUp, isCutOff, isArbiter, pendingHeals }) => (
+      {bricks.map(({ host, path, server, standing, isArbiter, pendingHeals }) => (
         <li key={`${host}:${path}`}>
           {server === null ? host : <a href={linkTo('servers', server)}>{host}</a>} <Path of={path} />{' '}
           {isArbiter && <Badge tone="quiet">arbiter</Badge>}
-          {isUp === false && <Badge tone="critical">down</Badge>}
-          {isCutOff && <Badge tone="critical">unreachable</Badge>}
-          {isUp === null && <Badge tone="quiet">unknown</Badge>}
+          {standing.severity !== 'good' && <State of={standing} />}
           {pendingHeals !== null && pendingHeals > 0 && (
             <Badge tone="warning">{counted(pendingHeals, 'pending heal')}</Badge>
           )}

@@ -26,14 +26,14 @@ export function VolumeChanges({ volume: { name, shape } }: { volume: VolumeView 
   );
 }
 
-export function BrickReplacement({ volume: { name, subvolumes } }: { volume: VolumeView }) {
+export function BrickReplacement({ volume: { name, status, subvolumes } }: { volume: VolumeView }) {
   const bricks = subvolumes.flatMap((subvolume) => subvolume.bricks);
   // A brick that is down is the one to replace.
   const worst = bricks.find(({ isUp }) => isUp === false) ?? bricks[0];
   const specOf = ({ host, path }: (typeof bricks)[number]) => `${host}:${path}`;
   const [chosen, choose] = useState<string | null>(null);
   const brick = chosen ?? (worst === undefined ? '' : specOf(worst));
-  if (!useMay('operator')) return null;
+  if (!useMay('operator') || status !== 'started') return null;
   const texts = bricks.map((each) => [
     specOf(each),
     `${specOf(each)}${each.isUp === false ? ' (down)' : ''}`,

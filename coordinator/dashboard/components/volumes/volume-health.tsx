@@ -6,8 +6,8 @@ import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { linkToTab } from '../../client/volume-tabs.ts';
 import { Answered } from '../elements/answered.tsx';
+import { State } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
-import { DecisionBadge } from '../elements/state-badges.tsx';
 import { ProblemList } from '../findings/problem-list.tsx';
 import { WorkList } from '../plans/work-list.tsx';
 
@@ -29,8 +29,7 @@ export function VolumeHealth({ volume }: { volume: VolumeView }) {
         {heals !== undefined && <a href={linkToTab(name, 'protection')}>pending heals</a>}
         {decision !== null && (
           <span>
-            <a href={linkToTab(name, 'capacity')}>expansion:</a>{' '}
-            <DecisionBadge kind={decision.kind} beside={volume.criticalFinding} />
+            <a href={linkToTab(name, 'capacity')}>expansion:</a> <State of={volume.growthStanding} />
           </span>
         )}
       </p>

@@ -1,33 +1,28 @@
 // Volumes with their usage, and that of their fullest subvolume.
 import type { ComponentChildren } from 'preact';
 import type { VolumeSummary } from '../../../api/views/volume-view.ts';
+import { volumeFields } from '../../../columns/volumes.ts';
+import { freePercentOf } from '../../../columns/wording.ts';
 import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
+import { State } from '../elements/badge.tsx';
 import { FullWhen } from '../elements/quantities.tsx';
-import { ConditionBadge, DecisionBadge } from '../elements/state-badges.tsx';
-import { type Column, Table } from '../elements/table.tsx';
+import { Table } from '../elements/table.tsx';
 import { describeUse } from '../space/describe-use.ts';
-import { FilledNote, freePercentOf, sizeColumn, spaceTone, UsedPercent } from '../space/space-bar.tsx';
+import { FilledNote, spaceTone, UsedPercent } from '../space/space-bar.tsx';
 import { LastExpansions } from './last-expansions.tsx';
 
-const size = sizeColumn<VolumeSummary>('Size', ({ space }) => space?.sizeBytes ?? null, { isExtra: true });
-
-const mostUsed: Column<VolumeSummary> = {
-  title: 'Most used subvolume',
-  order: 'fullest',
-  isNumber: true,
-  isExtra: true,
-  cell({ fullest, filledSubvolumes = [] }) {
-    const isFilled = fullest !== null && filledSubvolumes.includes(fullest.index);
-    return (
-      <>
-        <UsedPercent freePercent={fullest?.freePercent ?? null} isFilled={isFilled} />
-        {isFilled && <FilledNote />}
-      </>
-    );
-  },
-};
+/** Shows `81%`, in grey with a note if the subvolume needs nothing. */
+function MostUsed({ volume: { fullest, filledSubvolumes } }: { volume: VolumeSummary }) {
+  const isFilled = fullest !== null && filledSubvolumes.includes(fullest.index);
+  return (
+    <>
+      <UsedPercent freePercent={fullest?.freePercent ?? null} isFilled={isFilled} />
+      {isFilled && <FilledNote />}
+    </>
+  );
+}
 
 /** Shows the text for an empty list only if the volumes of all servers could be read. */
 export function IfVolumesKnown({ children }: { children: ComponentChildren }) {
@@ -66,44 +61,36 @@ export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
         nothing={<NoVolumes />}
         keyOf={({ id }) => id}
         {...list}
-        columns={[
-          {
-            title: 'Volume',
+        fields={volumeFields}
+        looks={{
+          volume: {
             order: 'name',
-            cell: ({ name, condition }) => (
+            cell: ({ name, standing }) => (
               <>
-                <a href={linkTo('volumes', name)}>{name}</a> <ConditionBadge condition={condition} />
+                <a class="name" href={linkTo('volumes', name)}>
+                  {name}
+                </a>{' '}
+                {standing.severity !== 'good' && <State of={standing} />}
               </>
             ),
           },
-          {
-            title: 'Used',
-            isNumber: true,
-            cell: ({ space }) => <UsedPercent freePercent={freePercentOf(space)} />,
+          used: { cell: ({ space }) => <UsedPercent freePercent={freePercentOf(space)} /> },
+          'fullest-subvolume': !isBrief && {
+            order: 'fullest',
+            cell: (volume) => <MostUsed volume={volume} />,
           },
-          {
-            title: 'Subvolumes',
-            isExtra: true,
-            cell: (volume) => <SubvolumeBars volume={volume} />,
-          },
-          ...(isBrief ? [] : [mostUsed]),
-          sizeColumn('Free', ({ space }) => space?.freeBytes ?? null),
-          ...(isBrief ? [] : [size]),
-          {
-            title: 'Full in',
-            order: 'out-of-space',
-            cell: ({ outOfSpaceAt = null }) => <FullWhen fullAt={outOfSpaceAt} />,
-          },
-          {
-            title: 'Expansion',
-            isExtra: true,
-            cell: ({ decision, criticalFinding }) =>
-              decision !== null && (
-                <span title={decision.sentence}>
-                  <DecisionBadge kind={decision.kind} beside={criticalFinding} />
-                </span>
-              ),
-          },
+          size: !isBrief && {},
+          decision: { title: 'Expansion', isExtra: true },
+          full: { title: 'Full in', order: 'out-of-space', cell: (volume) => <FullWhen {...volume} /> },
+          kind: false,
+          'bricks-up': false,
+          policy: false,
+          'proved-equal': false,
+          state: false,
+        }}
+        onPhone={['used', 'free', 'full']}
+        columns={[
+          { title: 'Subvolumes', isExtra: true, cell: (volume) => <SubvolumeBars volume={volume} /> },
         ]}
       />
       <LastExpansions volumes={volumes} />

@@ -1,11 +1,11 @@
 // The kinds of values in lists, PURE: how each is shown to people, written for programs and read from `--filter`.
-import { parseBytes } from '../../../shared/lib/bytes.ts';
-import { formatDuration, parseDuration } from '../../../shared/lib/duration.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
-import { parseMoment } from '../../../shared/lib/moment.ts';
-import { parsePercent } from '../../../shared/lib/percent.ts';
-import { atTime, dayMs } from '../../../shared/lib/time.ts';
-import { size } from '../wording.ts';
+import { parseBytes } from '../../shared/lib/bytes.ts';
+import { formatDuration, parseDuration } from '../../shared/lib/duration.ts';
+import { MortarError } from '../../shared/lib/errors.ts';
+import { parseMoment } from '../../shared/lib/moment.ts';
+import { parsePercent } from '../../shared/lib/percent.ts';
+import { atTime, dayMs } from '../../shared/lib/time.ts';
+import { size } from './wording.ts';
 
 /** A text, a number, or null if it is unknown or missing. Sizes are in bytes, times and durations in ms. */
 export type Value = string | number | null;
@@ -22,19 +22,23 @@ interface Kind {
   readonly align?: 'right';
 }
 
+const percent = {
+  show: (value) => `${Math.ceil(value)}%`,
+  write: (value) => value.toFixed(1),
+  read: parsePercent,
+  none: 'unknown',
+  align: 'right',
+} as const satisfies Kind;
+
 /** The kinds of numbers. Everything else is text. */
 export const kinds = {
   count: { show: String, write: String, read: readNumber, none: 'unknown', align: 'right' },
   /** A number that is a name, such as a status. */
   code: { show: String, write: String, read: readNumber, none: '-' },
   bytes: { show: size, write: String, read: parseBytes, none: 'unknown', align: 'right' },
-  percent: {
-    show: (value) => `${Math.ceil(value)}%`,
-    write: (value) => value.toFixed(1),
-    read: parsePercent,
-    none: 'unknown',
-    align: 'right',
-  },
+  percent,
+  /** The used percentage of a space. The page colours it. */
+  usage: percent,
   /** A part such as 2/3, as a percentage. */
   share: {
     show: (value) => `${Math.floor(value)}%`,

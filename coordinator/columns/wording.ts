@@ -1,4 +1,4 @@
-// Formats values for the terminal, PURE. Unknown values are "?", never 0.
+// Formats values for tables and the terminal, PURE. Unknown values are "?", never 0.
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { counted } from '../../shared/lib/counted.ts';
 import { formatDuration } from '../../shared/lib/duration.ts';
@@ -40,4 +40,11 @@ export function describeSharing({ copysets, scatterWidth }: Pick<Plan, 'copysets
 /** Converts an index of Gluster or the API, which count from 0, to the numbering from 1 in texts. */
 export function ordinal(index: number): string {
   return String(index + 1);
+}
+
+/** Returns the free percentage of `space`; null if it is unknown. */
+export function freePercentOf(
+  space: { readonly sizeBytes?: number | null; readonly freeBytes?: number | null } | null,
+): number | null {
+  return !space?.sizeBytes || space.freeBytes == null ? null : (100 * space.freeBytes) / space.sizeBytes;
 }

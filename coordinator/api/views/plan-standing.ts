@@ -1,0 +1,57 @@
+// The state of a plan, and what its approval must show, PURE.
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { counted } from '../../../shared/lib/counted.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
+import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { windowWaitOf } from '../../core/execution/window-wait.ts';
+import type { Current } from '../../loop/current.ts';
+import { type Standing, standing } from './standing.ts';
+
+const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> = {
+  proposed: 'warning',
+  running: 'busy',
+  paused: 'warning',
+  stopping: 'warning',
+  done: 'good',
+  failed: 'critical',
+  cancelled: 'quiet',
+};
+
+/** An approved plan is `waiting` while its next step has a reason not to begin. */
+export function planStanding(record: PlanRecord): Standing {
+  const { plan, status, steps, startedAt, endedAt, stop, message } = record;
+  const at = steps.findIndex((step) => step.status !== 'done');
+  const next = steps[at];
+  if (status === 'running' && next?.status === 'waiting' && next.message !== null) {
+    const since = steps[at - 1]?.endedAt ?? startedAt;
+    return standing('waiting', 'quiet', { since, reason: `step ${at + 1}: ${next.message}` });
+  }
+  const since = status === 'paused' ? null : (endedAt ?? stop?.beganAt ?? startedAt ?? plan.writtenAt);
+  return standing(planWords[status], severities[status], { since, reason: message });
+}
+
+/** Returns `adds 7.8 TiB with 3 bricks` or `moves about 144 GiB`. Null if the plan neither changes the size nor moves files. */
+export function describeEffect({ before, after, balance }: Plan): string | null {
+  if (balance !== undefined) {
+    const time = balance.expectedMs === null ? '' : ` in about ${formatDuration(balance.expectedMs)}`;
+    return `moves about ${formatBytes(balance.movingBytes)} of files${time}`;
+  }
+  const [bytes, bricks] = [after.sizeBytes - before.sizeBytes, after.bricks - before.bricks];
+  if (bytes === 0) return null;
+  const means = bricks === 0 ? '' : ` with ${counted(Math.abs(bricks), 'brick')}`;
+  return `${bytes > 0 ? 'adds' : 'removes'} ${formatBytes(Math.abs(bytes))}${means}`;
+}
+
+/** What `plan` would still wait for if it were approved now, one sentence each. */
+export function foreseeWaits(
+  { steps, goal }: Plan,
+  { state, cluster }: Pick<Current, 'state' | 'cluster'>,
+): string[] {
+  const waits = steps.map((step) => windowWaitOf(state, step, goal, cluster.now)?.sentence);
+  return waits.flatMap((sentence, index) =>
+    sentence === undefined || waits.indexOf(sentence) < index
+      ? []
+      : `step ${index + 1} waits for ${sentence}`,
+  );
+}

@@ -1,0 +1,50 @@
+// The state of a volume and of its expansion, PURE.
+import type { DecisionKind } from '../../../shared/model/policy/decision.ts';
+import { decisionWordOf } from '../../../shared/model/volume/volume-words.ts';
+import type { ClusterVolume } from '../../core/cluster/cluster.ts';
+import { findingsByVolume } from '../../core/health/critical-volumes.ts';
+import { conditionOf } from '../../core/health/volume-condition.ts';
+import type { Current } from '../../loop/current.ts';
+import { type Standing, standing, withFindings } from './standing.ts';
+
+const conditionSeverities = { unknown: 'quiet', degraded: 'warning', offline: 'critical' } as const;
+
+/** Whether clients can use the volume, whatever the findings say. */
+export function availabilityOf(volume: ClusterVolume): Standing {
+  const condition = conditionOf(volume);
+  if (condition === null) return standing(volume.volume.status, 'quiet');
+  const { kind, sentence: reason } = condition;
+  return kind === 'healthy'
+    ? standing('online', 'good')
+    : standing(kind, conditionSeverities[kind], { reason });
+}
+
+export function volumeStanding({ findings, cluster }: Current, volume: ClusterVolume): Standing {
+  return withFindings(availabilityOf(volume), findingsByVolume(findings, cluster).get(volume.volume.name));
+}
+
+/** Whether a finding says that the volume is full now. It then has no forecast, because its use cannot grow. */
+export function isFull({ findings, cluster }: Current, { volume }: ClusterVolume): boolean {
+  const own = findingsByVolume(findings, cluster).get(volume.name) ?? [];
+  return own.some(({ code }) => code === 'volume-full');
+}
+
+const decisionSeverities: Readonly<Record<DecisionKind, Standing['severity']>> = {
+  'nothing-to-do': 'good',
+  off: 'quiet',
+  waiting: 'busy',
+  blocked: 'warning',
+  'no-room': 'critical',
+  proposed: 'warning',
+  growing: 'busy',
+  changing: 'busy',
+};
+
+/** A volume that `isWell` is started, and has no critical finding. */
+export function growthStanding(
+  { kind, sentence: reason }: { readonly kind: DecisionKind; readonly sentence: string },
+  isWell: boolean,
+): Standing {
+  const severity = kind === 'nothing-to-do' && !isWell ? 'quiet' : decisionSeverities[kind];
+  return standing(decisionWordOf(kind, isWell), severity, { reason });
+}

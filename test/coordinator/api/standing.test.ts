@@ -1,0 +1,165 @@
+// Each object has one state, which is green only with evidence, and which the command prints as the page gets it.
+import { expect, test } from 'vitest';
+import type { Standing } from '../../../coordinator/api/views/standing.ts';
+import { labelOf } from '../../../coordinator/columns/field.ts';
+import type { State } from '../../../coordinator/core/cluster/state.ts';
+import { createTarget } from '../../../coordinator/notify/create-targets.ts';
+import { dayMs, hourMs } from '../../../shared/lib/time.ts';
+import { newsEvents } from '../../../shared/model/findings/notification.ts';
+import { expectSameStates } from '../../simulation/agree-on-states.ts';
+import { alikeServers, buildState, morning, type StateSpec } from '../../support/clusters/cluster-builder.ts';
+import { serveState } from './served-state.ts';
+
+const bricks = [1, 2, 3].map((n) => `gluster${n}:b1/films`);
+const clusterWith = (spec: StateSpec = {}, { volume = {}, disk = {} } = {}): State =>
+  buildState(
+    {
+      servers: alikeServers(3, { b1: disk, b2: {} }),
+      volumes: { films: { kind: 'replicate', members: 3, bricks, ...volume } },
+    },
+    spec,
+  );
+
+async function serve(state: State) {
+  const served = await serveState(state);
+  const get = async (path: string) => (await served.api.inject(`/v1/${path}`)).json();
+  return {
+    ...served,
+    get,
+    async post(path: string, payload: object) {
+      const response = await served.api.inject({ method: 'POST', url: `/v1/${path}`, payload });
+      expect(response.statusCode, response.body).toBeLessThan(300);
+      await served.settle();
+      return response.json();
+    },
+    /** Of the object at `path`, or of the first in that list. */
+    async shown(path: string): Promise<string> {
+      const answer = await get(path);
+      const { standing }: { standing: Standing } = answer.items?.[0] ?? answer;
+      return `${standing.severity}: ${labelOf(standing)}`;
+    },
+    agree: () => expectSameStates(served.apiOptions.coordination),
+  };
+}
+
+test('a cluster that works is green', async () => {
+  const { shown, agree } = await serve(clusterWith());
+  const all = await Promise.all(['health', 'servers', 'volumes', 'bricks', 'slots'].map(shown));
+  expect(all).toEqual(['good: Healthy', 'good: online', 'good: online', 'good: up', 'good: ok']);
+  await agree();
+});
+
+test('a stopped volume and its bricks say so', async () => {
+  const { shown, get, agree } = await serve(clusterWith({}, { volume: { status: 'stopped' } }));
+  expect([await shown('volumes'), await shown('bricks')]).toEqual(['quiet: stopped', 'quiet: stopped']);
+  expect((await get('volumes/films')).growthStanding.severity).not.toBe('good');
+  await agree();
+});
+
+test('a muted outage stays visible', async () => {
+  const { shown, get, post, agree } = await serve(clusterWith({ silentMs: { gluster1: hourMs } }));
+  expect((await get('servers/gluster1')).standing).toMatchObject({
+    word: 'offline',
+    since: morning - hourMs,
+  });
+  for (const { code } of (await get('findings')).items) await post(`findings/${code}/mute`, { forMs: dayMs });
+  await post('findings/server-dead/mute', { forMs: dayMs });
+  expect(await shown('servers/gluster1')).toMatch(/^critical: offline/);
+  expect(await shown('bricks')).not.toMatch(/^good/);
+  await agree();
+});
+
+test('a cluster whose problems are all muted is not green', async () => {
+  const { shown, post } = await serve(
+    buildState({ servers: { a: { b1: { isMounted: false } } }, volumes: {} }),
+  );
+  await post('findings/slot-unmounted/mute', { forMs: dayMs });
+  expect([await shown('health'), await shown('servers')]).toEqual([
+    'quiet: Healthy (1 muted)',
+    'quiet: online (1 muted)',
+  ]);
+});
+
+test('a maintenance is shown with its reason, also in the journal', async () => {
+  const { shown, get, post, agree } = await serve(clusterWith());
+  await post('maintenance', { servers: ['gluster1'], reason: 'a new kernel' });
+  expect([await shown('health'), await shown('servers')]).toEqual([
+    'busy: Healthy (maintenance)',
+    'busy: online (maintenance)',
+  ]);
+  expect((await get('server-map')).items[0].standing.reason).toBe('a new kernel');
+  expect(JSON.stringify(await get('journal'))).toContain('a new kernel');
+  await agree();
+});
+
+test('a full volume comes first, and none of its subvolumes has room', async () => {
+  const servers = alikeServers(3, { b1: { freePercent: 0.5 }, b2: {} });
+  const empty = {
+    kind: 'replicate',
+    members: 3,
+    bricks: bricks.map((each) => each.replace('b1', 'b2')),
+  } as const;
+  const { get } = await serve(buildState({ servers, volumes: { empty, films: { ...empty, bricks } } }));
+  const [first] = (await get('volumes?order=out-of-space')).items;
+  expect(first).toMatchObject({
+    name: 'films',
+    isFull: true,
+    filledSubvolumes: [],
+    standing: { severity: 'critical' },
+  });
+});
+
+test('an approval names the effect of a plan and the window that it will wait for', async () => {
+  const window = { days: ['sun'], from: '02:00', to: '04:00' };
+  const { api, get, post, agree } = await serve(clusterWith());
+  const changed = await api.inject({ method: 'PATCH', url: '/v1/volumes/films/policy', payload: { window } });
+  expect(changed.statusCode, changed.body).toBe(200);
+  const { waits, proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
+  expect(waits).toEqual([
+    expect.stringMatching(
+      /^step \d+ waits for the maintenance window of films, which opens at 2026-11-22 02:00/,
+    ),
+  ]);
+  expect(proposed).toMatchObject({ waits, effect: expect.stringMatching(/^adds .*iB with 3 bricks$/) });
+  expect((await get(`search?text=${encodeURIComponent(proposed.purpose)}`)).items).toMatchObject([
+    { name: proposed.id },
+  ]);
+  await agree();
+});
+
+test('a target is green only after a whole delivery with its present settings', async () => {
+  const { notifying, shown, post } = await serve(clusterWith());
+  const wanted = { severity: 'warning', events: newsEvents } as const;
+  const useHook = (url: string, deliver: () => Promise<string | null>) =>
+    notifying.setTargets([
+      { ...createTarget('chat', { webhook: { url, format: 'text', ...wanted } } as never, null)!, deliver },
+    ]);
+  const tested = () => post('notifications/test', {}).then(() => shown('notifications'));
+  useHook('https://chat.example/a', async () => null);
+  expect(await shown('notifications')).toBe('quiet: untested');
+  expect(await tested()).toBe('good: ok');
+  useHook('https://chat.example/a', async () => 'one recipient was refused');
+  expect(await shown('notifications')).toBe('good: ok');
+  expect(await tested()).toBe('warning: incomplete');
+  useHook('https://chat.example/b', () => Promise.reject(new Error('no such hook')));
+  expect(await shown('notifications')).toBe('quiet: untested');
+  expect(await tested()).toBe('critical: failing');
+});
+
+test.each([
+  [70, 'valid'],
+  [80, 'expiring'],
+  [90, 'expired'],
+])('on day %i of 90, a token is %s', async (day, word) => {
+  const { store, get } = await serve(clusterWith());
+  const createdAt = morning - day * dayMs;
+  const token = {
+    id: 'a'.repeat(12),
+    name: 'ada',
+    role: 'viewer',
+    createdBy: 'ann',
+    secretHash: 'b'.repeat(64),
+  } as const;
+  store.tokens.add({ ...token, createdAt, expiresAt: createdAt + 90 * dayMs });
+  expect((await get('tokens')).items[0].standing.word).toBe(word);
+});

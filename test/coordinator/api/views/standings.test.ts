@@ -1,0 +1,112 @@
+// States that depend on more than the object itself.
+
+import { expect, test } from 'vitest';
+import { viewConfiguration } from '../../../../coordinator/api/views/configuration-view.ts';
+import { listedDisks, viewDisk } from '../../../../coordinator/api/views/disk-view.ts';
+import { planStanding } from '../../../../coordinator/api/views/plan-standing.ts';
+import { type ShareView, shareStanding } from '../../../../coordinator/api/views/share-view.ts';
+import type { State } from '../../../../coordinator/core/cluster/state.ts';
+import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
+import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import type { ServerName } from '../../../../shared/model/names.ts';
+import type { Report } from '../../../../shared/model/report/report.ts';
+import {
+  alikeServers,
+  buildState,
+  GiB,
+  morning,
+  onServer,
+  seenValue,
+} from '../../../support/clusters/cluster-builder.ts';
+import { seenDisk } from '../../../support/clusters/seen-disks.ts';
+import { fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+
+const server = 'gluster1' as ServerName;
+const seen = <T>(value: T) => ({ kind: 'seen', seenAt: morning, value }) as const;
+const oneServer = (change: (sections: Report['sections']) => object, rest: Partial<State> = {}) =>
+  buildState(
+    { servers: alikeServers(1, { b1: {} }), volumes: {} },
+    { change: onServer(server, change), rest },
+  );
+
+const readyShare = {
+  state: 'ready',
+  volume: 'films',
+  nfsProblem: null,
+  s3: null,
+  usedBytes: 0,
+  sizeBytes: GiB,
+} as ShareView;
+
+function volumeWith(
+  { isUp = true, ...other }: { isUp?: boolean; status?: string },
+  silentMs: Record<string, number>,
+) {
+  const films = {
+    kind: 'replicate',
+    members: 3,
+    bricks: [1, 2, 3].map((n) => `gluster${n}:b1/films`),
+    ...(other as object),
+  } as const;
+  const change = (report: Report) =>
+    onServer(report.server, ({ bricks }) => ({
+      bricks: seen(seenValue(bricks).map((each) => ({ ...each, isUp }))),
+    }))(report);
+  const state = buildState(
+    { servers: alikeServers(3, { b1: {} }), volumes: { films } },
+    { silentMs, change },
+  );
+  return viewCluster(state, morning).volumes[0];
+}
+
+test('a plan whose next step waits is not running', () => {
+  const record = recordOf(poolAt(fixLayout).pool);
+  expect(planStanding(record)).toMatchObject({ word: 'running', severity: 'busy' });
+  const waiting = withStep(record, fixLayout, { status: 'waiting', message: 'waiting for the window' });
+  expect(planStanding(waiting)).toMatchObject({ word: 'waiting', reason: 'step 4: waiting for the window' });
+});
+
+test.each([
+  ['applied', 'mounted', 'applied', 'good'],
+  ['applied', 'refused', 'incomplete', 'warning'],
+  ['refused', 'mounted', 'refused', 'critical'],
+])('a configuration whose mounts are %s, with one that is %s, is %s', (part, mount, word, severity) => {
+  const hash = 'a'.repeat(64);
+  const mounts = {
+    state: part,
+    problem: null,
+    mounts: [{ at: '/mnt', volume: 'films', state: mount, reason: null }],
+  };
+  const configurations = new Map([
+    [server, { server, generation: 1, hash }],
+  ]) as unknown as State['configurations'];
+  const state = oneServer(() => ({ configuration: seen({ generation: 1, hash, parts: { mounts } }) }), {
+    configurations,
+  });
+  expect(viewConfiguration(server, state, viewCluster(state, morning), [])?.standing).toMatchObject({
+    word,
+    severity,
+  });
+});
+
+test('a disk that has just become a slot is not blank, although the inventory still says so', () => {
+  const disk = { device: '/dev/sdb', serial: null, state: 'mounted' };
+  const state = oneServer(({ slots }) => ({
+    slots: seen(seenValue(slots).map((slot) => ({ ...slot, disk }))),
+    inventory: seen([seenDisk('sdb'), seenDisk('sdc')]),
+  }));
+  const cluster = viewCluster(state, morning);
+  expect(cluster.servers.flatMap(listedDisks).map((each) => viewDisk(each, cluster).use)).toEqual([
+    'slot',
+    'blank',
+  ]);
+});
+
+test.each([
+  [{}, {}, 'ready', 'good'],
+  [{ status: 'stopped' }, {}, 'stopped', 'quiet'],
+  [{}, { gluster1: 600_000, gluster2: 600_000 }, 'unknown', 'quiet'],
+  [{ isUp: false }, {}, 'offline', 'critical'],
+])('a share is no better than its volume: %j %j', (other, silentMs, word, severity) => {
+  expect(shareStanding(readyShare, volumeWith(other, silentMs))).toMatchObject({ word, severity });
+});
