@@ -13,7 +13,7 @@ export const planFields: readonly Field<PlanSummary>[] = [
   { title: 'PLAN', names: 'item', value: ({ id }) => id },
   { title: 'PURPOSE', names: 'item', canShrink: true, value: ({ purpose }) => purpose },
   {
-    ...stateField([...planStatuses, 'waiting']),
+    ...stateField([...planStatuses, 'waiting', 'pausing']),
     title: 'STATUS',
     shown: planWords,
     value: ({ status }) => status,

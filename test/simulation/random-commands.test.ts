@@ -19,6 +19,7 @@ import { readClusterFile, writeClusterToml } from '../../shared/runtime/cluster-
 import { parseToml } from '../../shared/runtime/config-file.ts';
 import { GiB } from '../support/clusters/cluster-builder.ts';
 import { randomCases } from '../support/random/random-cases.ts';
+import { expectSameStates } from './agree-on-states.ts';
 import { attempt } from './requests.ts';
 import type { Scenario } from './scenario.ts';
 import { createScriptedWorld } from './scripted-world.ts';
@@ -154,6 +155,7 @@ async function runCommands(names: readonly CommandName[]): Promise<string[]> {
         await pass(15_000);
       }
       await expectSettled(api(), name);
+      await expectSameStates(api());
     }
     return refusals;
   } finally {

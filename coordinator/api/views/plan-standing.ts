@@ -4,9 +4,12 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
 import { windowWaitOf } from '../../core/execution/window-wait.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing } from './standing.ts';
+
+type Seen = Pick<Current, 'state' | 'cluster'>;
 
 const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> = {
   proposed: 'warning',
@@ -18,9 +21,11 @@ const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> =
   cancelled: 'quiet',
 };
 
-/** An approved plan is `waiting` while its next step has a reason not to begin. */
-export function planStanding(record: PlanRecord): Standing {
+/** A plan is `waiting` while its next step has a reason not to begin, and `pausing` until its work has stopped. */
+export function planStanding(record: PlanRecord, { state, cluster }: Seen): Standing {
   const { plan, status, steps, startedAt, endedAt, stop, message } = record;
+  const work = status === 'paused' ? unstoppedWork(state, cluster, record) : null;
+  if (work !== null) return standing('pausing', 'warning', { reason: work });
   const at = steps.findIndex((step) => step.status !== 'done');
   const next = steps[at];
   if (status === 'running' && next?.status === 'waiting' && next.message !== null) {
@@ -44,10 +49,7 @@ export function describeEffect({ before, after, balance }: Plan): string | null 
 }
 
 /** What `plan` would still wait for if it were approved now, one sentence each. */
-export function foreseeWaits(
-  { steps, goal }: Plan,
-  { state, cluster }: Pick<Current, 'state' | 'cluster'>,
-): string[] {
+export function foreseeWaits({ steps, goal }: Plan, { state, cluster }: Seen): string[] {
   const waits = steps.map((step) => windowWaitOf(state, step, goal, cluster.now)?.sentence);
   return waits.flatMap((sentence, index) =>
     sentence === undefined || waits.indexOf(sentence) < index

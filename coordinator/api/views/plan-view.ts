@@ -149,7 +149,7 @@ export function summarizePlan(record: PlanRecord, { state, cluster }: Seen): Pla
     copysets: plan.copysets,
     scatterWidth: plan.scatterWidth,
     status: record.status,
-    standing: planStanding(record),
+    standing: planStanding(record, { state, cluster }),
     effect: describeEffect(plan),
     waits: record.status === 'proposed' ? foreseeWaits(plan, { state, cluster }) : [],
     approvedBy: record.approvedBy,

@@ -14,6 +14,7 @@ import type { ClusterServer } from '../../core/cluster/cluster.ts';
 import { slotsOfServer } from '../../core/cluster/cluster-index.ts';
 import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/space/server-space.ts';
+import { isInPool } from '../../core/goals/plan-pool.ts';
 import { noTrouble, serverIn, type Trouble } from '../../core/health/trouble-by-server.ts';
 import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
@@ -141,10 +142,11 @@ const findingsByServer = memoize((findings: Current['findings']) =>
   Map.groupBy(findings, ({ subject }) => serverIn(subject)),
 );
 
-export function serverStanding(
-  { name, isFresh, state: { reportAt, beatAt } }: ClusterServer,
-  { state, findings }: Current,
-): Standing {
+const hasPool = memoize(({ servers }: Current['cluster']) => servers.some(isInPool));
+
+export function serverStanding(server: ClusterServer, { state, cluster, findings }: Current): Standing {
+  const { name, role, isFresh } = server;
+  const { reportAt, beatAt } = server.state;
   const word = isFresh ? 'online' : 'offline';
   const own = findingsByServer(findings).get(name) ?? [];
   const { maintenance } = state.intent;
@@ -155,6 +157,12 @@ export function serverStanding(
     });
     const unexpected = own.filter(({ expected }) => expected === undefined);
     return withFindings(withNote(planned, 'maintenance', 'busy'), unexpected);
+  }
+  if (isFresh && role === 'server' && !isInPool(server) && hasPool(cluster)) {
+    const outside = standing(word, 'quiet', {
+      reason: 'to add it to the pool, add one of its disks, or declare it',
+    });
+    return withFindings(withNote(outside, 'not in the pool', 'quiet'), own);
   }
   if (isFresh) return withFindings(standing(word, 'good'), own);
   // The other findings follow from the outage.

@@ -55,7 +55,8 @@ export const planList: List<PlanSummary> = {
 
 /** Returns a plan with its status in one line. */
 export function planLine({ id, standing, purpose, ...plan }: PlanSummary): string {
-  return `${id}: ${labelOf(standing)} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})\n`;
+  const work = standing.word === 'pausing' ? `: ${printable(standing.reason ?? '')}` : '';
+  return `${id}: ${labelOf(standing)} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})${work}\n`;
 }
 
 /** Returns `step 8 is in progress: ` with its progress. */

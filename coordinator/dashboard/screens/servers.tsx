@@ -72,7 +72,7 @@ function ServerTable({ servers, at }: { servers: readonly ServerSummary[]; at: n
         notes: false,
         state: {
           cell: ({ standing }) => (
-            <State of={standing} isExplained={standing.notes.includes('maintenance')} />
+            <State of={standing} isExplained={['busy', 'quiet'].includes(standing.severity)} />
           ),
         },
       }}

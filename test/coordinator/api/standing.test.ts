@@ -92,6 +92,15 @@ test('a maintenance is shown with its reason, also in the journal', async () => 
   await agree();
 });
 
+test('a server outside the pool says so', async () => {
+  const pools = [['gluster1', 'gluster2', 'gluster3'], ['gluster4']];
+  const { shown, agree } = await serve(
+    buildState({ servers: alikeServers(4, { b1: {} }), volumes: {}, pools }),
+  );
+  expect(await shown('servers/gluster4')).toBe('quiet: online (not in the pool)');
+  await agree();
+});
+
 test('a full volume comes first, and none of its subvolumes has room', async () => {
   const servers = alikeServers(3, { b1: { freePercent: 0.5 }, b2: {} });
   const empty = {

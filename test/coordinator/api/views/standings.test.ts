@@ -9,6 +9,7 @@ import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
+import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
@@ -20,6 +21,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { seenDisk } from '../../../support/clusters/seen-disks.ts';
 import { fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const server = 'gluster1' as ServerName;
 const seen = <T>(value: T) => ({ kind: 'seen', seenAt: morning, value }) as const;
@@ -59,11 +61,15 @@ function volumeWith(
   return viewCluster(state, morning).volumes[0];
 }
 
-test('a plan whose next step waits is not running', () => {
-  const record = recordOf(poolAt(fixLayout).pool);
-  expect(planStanding(record)).toMatchObject({ word: 'running', severity: 'busy' });
+test('a plan whose next step waits is not running, and one whose step goes on is not paused', () => {
+  const { pool } = poolAt(fixLayout);
+  const [record, state] = [recordOf(pool), stateOf(pool)];
+  const shown = (plan: PlanRecord) => planStanding(plan, { state, cluster: viewCluster(state, pool.now) });
   const waiting = withStep(record, fixLayout, { status: 'waiting', message: 'waiting for the window' });
-  expect(planStanding(waiting)).toMatchObject({ word: 'waiting', reason: 'step 4: waiting for the window' });
+  expect(shown(record)).toMatchObject({ word: 'running', severity: 'busy' });
+  expect(shown(waiting)).toMatchObject({ word: 'waiting', reason: 'step 4: waiting for the window' });
+  expect(shown({ ...record, status: 'paused' }).word).toBe('pausing');
+  expect(shown({ ...waiting, status: 'paused' }).word).toBe('paused');
 });
 
 test.each([
