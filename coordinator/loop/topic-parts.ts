@@ -3,6 +3,7 @@
 import type { ChangeTopic } from '../../shared/model/change.ts';
 import { isUnderWay } from '../../shared/model/plan/plan.ts';
 import { progressOf } from '../core/execution/job-progress.ts';
+import { unstoppedWork } from '../core/execution/unstopped-work.ts';
 import type { Current } from './current.ts';
 
 export type TopicParts = Readonly<Record<ChangeTopic, readonly unknown[]>>;
@@ -22,13 +23,23 @@ export function topicParts({ state, cluster, ...concluded }: Current, writes: nu
     .filter(({ status }) => isUnderWay(status))
     .map((record) => progressOf(record, cluster))
     .map((job) => job && [job.files, job.bytes, job.pending, job.share].join(' '));
+  // Nor does it change when its pause takes effect.
+  const pausing = plans
+    .filter(({ status }) => status === 'paused')
+    .map((record) => unstoppedWork(state, cluster, record));
   return {
     health: [...findings, ...plans, ...freshness, ...reports, state.intent, state.own.group],
     servers,
     volumes: [...servers, ...decisions, ...state.policies.values(), state.intent, state.scrubs],
-    plans: [...plans, ...work],
+    plans: [...plans, ...work, ...pausing],
     mesh: [...state.views.values(), ...freshness],
-    configuration: [state.declaration, state.configurations, ...state.behindSince.keys(), ...reports],
+    configuration: [
+      state.declaration,
+      state.configurations,
+      ...state.behindSince.keys(),
+      ...reports,
+      ...freshness,
+    ],
     findings,
     journal: [writes],
   };

@@ -30,7 +30,7 @@ test.each([
     look(withServer({ report: { ...gluster1.report } })),
     ['health', 'servers', 'volumes', 'configuration'],
   ],
-  ['silence', look(state, morning + 11_000), ['health', 'servers', 'volumes', 'mesh']],
+  ['silence', look(state, morning + 11_000), ['health', 'servers', 'volumes', 'mesh', 'configuration']],
   ['a policy', look({ ...state, policies: new Map([['vol1' as VolumeName, policyWith({})]]) }), ['volumes']],
   [
     'a finding',
