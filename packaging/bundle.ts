@@ -29,7 +29,11 @@ const yamlReader = 'shared/runtime/input/yaml-reader.ts';
 
 /** The threads and processes that a program starts. Each must be beside the code that starts it. */
 const helpers: { readonly [Name in ProgramName]?: Readonly<Record<string, string>> } = {
-  coordinator: { 'lease-worker': 'coordinator/standby/lease-worker.ts', 'yaml-reader': yamlReader },
+  coordinator: {
+    'lease-worker': 'coordinator/standby/lease-worker.ts',
+    'upload-reader': 'coordinator/api/uploads/upload-reader.ts',
+    'yaml-reader': yamlReader,
+  },
   mortar: { [`${commandParts}/yaml-reader`]: yamlReader },
 };
 

@@ -6,10 +6,7 @@ import type { TLSSocket } from 'node:tls';
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
-import { decodeText } from '../../shared/lib/decode-text.ts';
-import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { keepLast } from '../../shared/lib/memoize.ts';
-import { jsonPlaces } from '../../shared/lib/parse-json.ts';
 import { readValue } from '../../shared/lib/read-value.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
@@ -22,6 +19,7 @@ import { answerClientError, requestPath, sendError, sendProblem } from './errors
 import { type Forwarding, forwardRequests } from './group/forward-requests.ts';
 import { tellAddresses } from './group/tell-addresses.ts';
 import { guardAccess } from './guard-access.ts';
+import { readJsonText, shortBytes } from './json-body.ts';
 import { limitRequests, limitWarnings, type RequestLimits } from './limit-requests.ts';
 import { cacheResponses } from './response-cache.ts';
 import { routes } from './route-table.ts';
@@ -69,7 +67,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   const warnOfUnreadable = limitWarnings(log, access.now);
   const httpOptions = {
     // Much larger than a policy. Routes with larger bodies set their own limit.
-    bodyLimit: 64 * 1024,
+    bodyLimit: shortBytes,
     ...timeLimits,
     trustProxy: peers !== undefined,
     // A server name can have 253 characters. The default of 100 would cause a 404 for longer ones.
@@ -122,7 +120,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
   // Values may be written as on the command line and in files: `15%`, `5m` or `GLUSTER1`.
   api.addHook('preValidation', (request, _reply, done) => {
     const { body, querystring, params } = (request.routeOptions.schema ?? {}) as Record<string, object>;
-    request.body = readValue(body, request.body);
+    if (request.routeOptions.config.readBody === undefined) request.body = readValue(body, request.body);
     request.query = readValue(querystring, request.query);
     request.params = readValue(params, request.params);
     done();
@@ -148,8 +146,7 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
 }
 
 /**
- * Accepts JSON, also for a PATCH (RFC 7396), in every encoding that files may have. An empty body is accepted, because many clients send a
- * content type without a body.
+ * Accepts JSON, also for a PATCH (RFC 7396). An empty body is accepted, because many clients send a content type without a body.
  */
 function parseBodies(api: Api): void {
   const parse = api.getDefaultJsonParser('error', 'error');
@@ -157,15 +154,9 @@ function parseBodies(api: Api): void {
     ['application/json', 'application/merge-patch+json'],
     { parseAs: 'buffer' },
     (request, body, done) => {
+      const { readBody = readJsonText } = request.routeOptions.config;
       if (body.length === 0) return done(null);
-      let text: string;
-      try {
-        text = decodeText(body);
-        jsonPlaces(text, { isRequest: true });
-      } catch (error) {
-        return done(new MortarError('bad-input', `cannot read the body: ${describeError(error)}`));
-      }
-      parse(request, text, done);
+      readBody(body, request).then((text) => parse(request, text, done), done);
     },
   );
 }

@@ -7,7 +7,7 @@ import { type Static, Type } from 'typebox';
 import { Settings } from 'typebox/system';
 import { formatBytes } from '../../shared/lib/bytes.ts';
 import { describeError, type ErrorCode, errorCodes, MortarError } from '../../shared/lib/errors.ts';
-import { invalidPlaces } from '../../shared/lib/invalid-places.ts';
+import { type InvalidPlace, invalidPlaces } from '../../shared/lib/invalid-places.ts';
 import { pathOf, valueAt } from '../../shared/lib/json-pointer.ts';
 import { describeAllowed, schemaAt } from '../../shared/lib/schema-shape.ts';
 import { OneOf } from '../../shared/model/schema.ts';
@@ -63,7 +63,7 @@ export const Problem = Type.Object({
 export type Problem = Static<typeof Problem>;
 
 type Extensions = Pick<Problem, 'errors' | 'reasons'>;
-type Described = Pick<Problem, 'code' | 'detail'> & Extensions;
+export type Described = Pick<Problem, 'code' | 'detail'> & Extensions;
 
 /** Time limit for a client to read the last response on a connection. */
 const closingMs = 1_000;
@@ -127,21 +127,27 @@ export function answerClientError(
   setTimeout(() => socket.destroy(), closingMs).unref();
 }
 
-/** A refusal of the core as an error for `sendError`. */
-export class RefusedError extends MortarError {
-  readonly reasons: readonly string[];
+/** A problem that is already described, as an error for `sendError`. */
+export class DescribedError extends MortarError {
+  readonly described: Described;
 
+  constructor(described: Described) {
+    super(described.code, described.detail);
+    this.described = described;
+  }
+}
+
+/** A refusal of the core. */
+export class RefusedError extends DescribedError {
   constructor({ code, reasons }: { readonly code: ErrorCode; readonly reasons: readonly string[] }) {
     // The first sentence often ends with the second.
-    super(code, reasons.filter((reason, index) => !reasons[index - 1]?.endsWith(reason)).join(' '));
-    this.reasons = reasons;
+    const detail = reasons.filter((reason, index) => !reasons[index - 1]?.endsWith(reason)).join(' ');
+    super({ code, detail, reasons: [...reasons] });
   }
 }
 
 function describe(error: FastifyError, request: FastifyRequest): Described {
-  if (error instanceof RefusedError) {
-    return { code: error.code, detail: error.message, reasons: [...error.reasons] };
-  }
+  if (error instanceof DescribedError) return error.described;
   if (error instanceof MortarError) return { code: error.code, detail: error.message };
   if (error.validation !== undefined) return describeValidation(error, request);
   if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE')
@@ -179,7 +185,11 @@ function describeValidation(error: FastifyError, request: FastifyRequest): Descr
     params: [schema.params, request.params],
     headers: [schema.headers, request.headers],
   }[part] ?? [undefined, undefined];
-  const errors = invalidPlaces(allowed ?? {}, error.validation ?? [], value);
+  return describePlaces(invalidPlaces(allowed ?? {}, error.validation ?? [], value), part);
+}
+
+/** `part` is the part of the request that has these `errors`. */
+export function describePlaces(errors: InvalidPlace[], part: string): Described {
   const detail = errors
     .map(({ pointer, detail }) => `${nameOf(pointer) || `the ${part}`} ${detail}`)
     .join('; ');

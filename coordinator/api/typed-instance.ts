@@ -27,8 +27,15 @@ export type Api = FastifyInstance<
   TypeBoxTypeProvider
 >;
 
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** For large bodies, which must not be checked on the main thread. Returns the JSON with its values as the schema has them. */
+    readBody?: (body: Uint8Array, request: FastifyRequest) => Promise<string>;
+  }
+}
+
 /** One operation of the API: its entry in the OpenAPI document, its options and its handler. */
-interface Route<Params, Query, Body, Response> extends Pick<FastifyContextConfig, 'isShared'> {
+interface Route<Params, Query, Body, Response> extends Pick<FastifyContextConfig, 'isShared' | 'readBody'> {
   readonly operationId: string;
   /** The least role of a caller. Null if it needs no token. */
   readonly role: AccessRole | null;
@@ -64,13 +71,16 @@ type AddRoute<M extends Method> = <Url extends string, Params, Query, Body, Resp
 export function routesOf(api: Api, tag: string): { [M in Method]: AddRoute<M> } {
   function adding<M extends Method>(verb: M): AddRoute<M> {
     const method = verb.toUpperCase() as Uppercase<M>;
-    return (url, { role, isShared, bodyLimit, exposeHeadRoute, preValidation, handler, ...schema }) => {
+    return (
+      url,
+      { role, isShared, readBody, bodyLimit, exposeHeadRoute, preValidation, handler, ...schema },
+    ) => {
       const options = {
         bodyLimit,
         exposeHeadRoute,
         preValidation,
         handler,
-        config: { isShared, neededRole: role },
+        config: { isShared, readBody, neededRole: role },
       };
       api.route({ ...options, method, url, schema: { ...schema, tags: [tag] } } as RouteOptions);
       return { method, url, body: schema.body, response: schema.response };
@@ -92,6 +102,8 @@ export interface Access extends Pick<Store, 'tokens' | 'audit'> {
   /** ms since 1970. */
   readonly now: () => number;
   readonly port: ApiPort;
+  /** Hides secrets in versions. It stays the same after a restart, and in a group. Missing in benches. */
+  readonly salt?: string;
   /** Missing for a single coordinator. */
   readonly group?: () => CoordinatorGroup;
   /** In a group: why requests do not reach a leader now; empty if they do. */

@@ -1,4 +1,4 @@
-// Versions of settings (ETag and If-Match), so a client does not overwrite a change that it has not read.
+// Preconditions of changes (ETag, If-Match and If-None-Match), so a client does not overwrite what it has not read.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
@@ -10,8 +10,11 @@ export const versionHeaders = Type.Object({
   'if-match': Type.Optional(
     Type.String({
       maxLength: 1_000,
-      description: 'The ETag that was read: refused with 409 when something else is set by now',
+      description: 'The ETag that was read: refused with 409 when it was changed or removed by now',
     }),
+  ),
+  'if-none-match': Type.Optional(
+    Type.String({ maxLength: 1_000, description: '`*` only creates: refused with 409 when it exists' }),
   ),
 });
 
@@ -21,13 +24,24 @@ export function withVersion<T>(reply: Pick<FastifyReply, 'header'>, value: T, ve
   return value;
 }
 
-/** Throws MortarError('conflict') if the request names another version than that of `value`, the current response of GET. */
-export function requireVersion({ headers }: Pick<FastifyRequest, 'headers'>, value: unknown): void {
-  const wanted = headers['if-match'];
-  if (wanted === undefined || wanted.trim() === '*') return;
-  const versions = wanted.split(',').map((each) => each.trim().replace(/^W\//, ''));
-  if (!versions.includes(versionOf(value)))
-    throw new MortarError('conflict', 'it was changed since it was read: read it again, and change that');
+/**
+ * Throws MortarError('conflict') if a precondition of the request does not hold for `value`: what GET versions now, or undefined if the object
+ * does not exist. `name` is the object in the message.
+ */
+export function requireVersion(
+  { headers }: Pick<FastifyRequest, 'headers'>,
+  value: unknown,
+  name = 'it',
+): void {
+  const { 'if-match': wanted, 'if-none-match': unwanted } = headers;
+  const isAmong = (versions: string): boolean =>
+    value !== undefined &&
+    versions.split(',').some((each) => ['*', versionOf(value)].includes(each.trim().replace(/^W\//, '')));
+  if (unwanted !== undefined && isAmong(unwanted))
+    throw new MortarError('conflict', `${name} already exists`);
+  if (wanted === undefined || isAmong(wanted)) return;
+  if (value === undefined) throw new MortarError('conflict', `${name} was removed since it was read`);
+  throw new MortarError('conflict', `${name} was changed since it was read: read it again, and change that`);
 }
 
 function versionOf(value: unknown): string {

@@ -201,8 +201,8 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'what was read is written back over what others have set',
     file: 'coordinator/api/versions.ts',
-    find: 'if (!versions.includes(versionOf(value)))',
-    replace: 'if (versions.length === 0)',
+    find: 'if (wanted === undefined || isAmong(wanted)) return;',
+    replace: 'if (wanted !== null) return;',
     laws: ['9'],
     foundBy: { seed: 2 },
   },

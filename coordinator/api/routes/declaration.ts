@@ -2,31 +2,26 @@
 // write TOML, such as the dashboard, get and send cluster.toml as a text.
 
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { type Static, Type } from 'typebox';
-import { Value } from 'typebox/value';
+import { Type } from 'typebox';
+import { present as existing } from '../../../shared/lib/assert.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { inputLimits } from '../../../shared/lib/input-limits.ts';
-import { declarationProblems } from '../../../shared/model/declared/declaration-problems.ts';
-import { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
+import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
+import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import type { Risk } from '../../../shared/model/plan/risk.ts';
 import { Strict } from '../../../shared/model/schema.ts';
-import {
-  type ClusterToml,
-  howToBegin,
-  readClusterFile,
-  writeClusterToml,
-} from '../../../shared/runtime/cluster-toml.ts';
-import { ConfigError } from '../../../shared/runtime/config-file.ts';
+import { writeClusterToml } from '../../../shared/runtime/cluster-toml.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
-import { parseSettings } from '../../../shared/runtime/input/parse-settings.ts';
 import { expiryRisks } from '../../core/chores/snapshot-retention.ts';
 import { declaredPolicies } from '../../core/declared/declared-policies.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { RefusedError } from '../errors.ts';
+import { nextTurn } from '../take-turns.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { DeclarationBody, Removals } from '../uploads/examine-upload.ts';
+import { readUpload } from '../uploads/read-upload.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
-import { CloseVolume } from '../views/access-view.ts';
 import {
   ClusterFileView,
   DeclarationPreviewView,
@@ -38,30 +33,11 @@ import {
 
 const bodyLimit = inputLimits.bytes;
 
-const Removable = Type.String({
-  pattern: '^[a-z0-9][a-z0-9.-]*(:/[^\\s]+)?$',
-  maxLength: 512,
-  'x-kind': 'place',
-});
-/** Previously declared hosts that are missing now, and mounts as `machine:/place`. */
-const Removals = Type.Array(Removable, { maxItems: 4_000, default: [] });
-
-const Body = Strict({
-  cluster: DeclaredCluster,
-  remove: Removals,
-  /** The `hash` of a preview. The request is refused if its result would differ by now. */
-  shown: Type.Optional(Type.String({ maxLength: 64, 'x-kind': 'hash' })),
-  closeVolume: CloseVolume,
-});
-
-/** Missing values get their defaults, as in cluster.toml. */
-async function fillIn(request: FastifyRequest): Promise<void> {
-  request.body = Value.Default(Body, request.body);
-}
-
 export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
   const signalOf = endOfRequests(api);
+  const readBody = (bytes: Uint8Array, request: FastifyRequest) =>
+    readUpload({ kind: 'body', bytes }, signalOf(request));
 
   function present(): DeclaredView {
     const { declaration } = coordination.current().state;
@@ -91,13 +67,14 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
         'Declare the cluster. Hosts and mounts to remove must be listed in `remove`. Missing settings get their defaults',
       querystring: ExpiryQuery,
       headers: versionHeaders,
-      body: Body,
+      body: DeclarationBody,
       response: { 200: DeclarationPreviewView },
       bodyLimit,
-      preValidation: (request) => fillIn(request).then(coordination.renewClients),
+      readBody,
+      preValidation: coordination.renewClients,
       handler(request, reply) {
-        requireVersion(request, present());
-        const wanted = checked(request.body);
+        requireVersion(request, present(), 'the declaration');
+        const wanted = request.body;
         // The hash of a preview covers its risks.
         if (wanted.shown === undefined)
           requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
@@ -118,13 +95,14 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       operationId: 'previewDeclaration',
       role: 'operator',
       summary: 'Preview the changes of a declaration, or why it would be refused. Changes nothing',
-      body: Body,
+      body: DeclarationBody,
       response: { 200: DeclarationPreviewView },
       bodyLimit,
-      preValidation: (request) => fillIn(request).then(coordination.renewClients),
+      readBody,
+      preValidation: coordination.renewClients,
       handler(request) {
         request.isQuestion = true;
-        return viewDeclarationPreview(coordination.previewDeclaration(checked(request.body)));
+        return viewDeclarationPreview(coordination.previewDeclaration(request.body));
       },
     }),
 
@@ -159,34 +137,42 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       // In JSON, each quote and line end of the text takes two bytes.
       bodyLimit: 2 * bodyLimit,
       preValidation: coordination.renewClients,
-      async handler(request, reply) {
+      async handler(request) {
         request.isQuestion = true;
         const { text, remove = [] } = request.body;
-        const { cluster, warning, locate } = await parse(text, signalOf(reply));
+        const read = (problems: PlacedProblem[]) =>
+          readUpload({ kind: 'file', text, problems }, signalOf(request));
+        const { cluster, warning } = await read([]);
+        // Other requests have waited for the answer of the reader.
+        await nextTurn();
         const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
-        const refusals = preview.refusals.map(({ pointer, sentence, ...rest }) => ({
-          pointer,
-          ...rest,
-          sentence: pointer === null ? sentence : locate({ pointer, sentence }),
-        }));
+        const placed = preview.refusals.filter(
+          (refusal): refusal is PlacedProblem => refusal.pointer !== null,
+        );
+        const located = (placed.length === 0 ? [] : (await read(placed)).located).values();
+        const refusals = preview.refusals.map((refusal) =>
+          refusal.pointer === null
+            ? refusal
+            : { ...refusal, sentence: located.next().value ?? refusal.sentence },
+        );
         return { cluster, preview: { ...preview, refusals }, ...(warning !== null && { warning }) };
       },
     }),
   ];
 }
 
-function checked(body: Static<typeof Body>): Static<typeof Body> {
-  const problems = declarationProblems(body.cluster);
-  if (problems.length === 0) return body;
-  const sentences = problems.map(({ pointer, sentence }) => `${keyAt(pointer)}: ${sentence}`);
-  throw new MortarError('bad-input', sentences.slice(0, 20).join('; '));
-}
-
 /** Returns a function that gives each request a signal, which aborts when its caller has left or the API closes. */
-function endOfRequests(api: Api): (reply: FastifyReply) => AbortSignal {
+function endOfRequests(api: Api): (request: FastifyRequest) => AbortSignal {
   const closing = new AbortController();
+  const replies = new WeakMap<FastifyRequest, FastifyReply>();
   api.addHook('preClose', async () => closing.abort());
-  return (reply) => {
+  // The parser of a body gets no reply.
+  api.addHook('preParsing', (request, reply, _payload, done) => {
+    replies.set(request, reply);
+    done();
+  });
+  return (request) => {
+    const reply = existing(replies.get(request), 'the reply to an upload');
     const ended = new AbortController();
     const end = (): void =>
       ended.abort(new MortarError('rate-limited', 'the file was not read; try again later'));
@@ -202,14 +188,4 @@ function endOfRequests(api: Api): (reply: FastifyReply) => AbortSignal {
     else if (closing.signal.aborted) close();
     return ended.signal;
   };
-}
-
-/** An invalid file is the caller's mistake, with a reason for each problem. */
-async function parse(text: string, signal: AbortSignal): Promise<ClusterToml> {
-  try {
-    return readClusterFile(await parseSettings('cluster.toml', text, howToBegin, { signal }));
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error;
-    throw new RefusedError({ code: 'bad-input', reasons: error.problems });
-  }
 }

@@ -235,6 +235,14 @@ const compile = memoize((cluster: DeclaredCluster): { declared: Map<string, Cont
   };
 });
 
+const hashOf = memoize(hashOfContent);
+
+/** A preview needs no hashes, which take seconds for a large cluster. */
 function withHash(content: BundleContent): Content {
-  return { content, hash: hashOfContent(content) };
+  return {
+    content,
+    get hash() {
+      return hashOf(content);
+    },
+  };
 }

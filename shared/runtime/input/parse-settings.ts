@@ -6,6 +6,7 @@ import { describeTooLarge, inputLimits, yamlLimits } from '../../lib/input-limit
 import { jsonPlaces, parseJson } from '../../lib/parse-json.ts';
 import { Scanner } from '../../lib/scanner.ts';
 import { ConfigError, inFile, type ParsedFile, parseToml } from '../config-file.ts';
+import type { Format } from './ask-reader.ts';
 import { readInputText, readStandardInput } from './read-input.ts';
 import { readYaml, type YamlOptions } from './read-yaml.ts';
 
@@ -37,15 +38,23 @@ export async function parseSettings(
   if (written.length > inputLimits.bytes) throw new ConfigError(path, [describeTooLarge('the file')]);
   // The text in a request has not been decoded by Mortar.
   const text = inFile(path, () => decodeText(Buffer.from(written)));
-  const scanner = new Scanner(text);
-  do scanner.skipBlank();
-  while (scanner.match(/\/\/[^\n]*|\/\*.*?\*\//sy) !== '');
-  if (scanner.isAtEnd())
+  const format = formatOf(text);
+  if (format === null)
     throw new ConfigError(path, [
       `the file ${text.trim() === '' ? 'is empty' : 'has only comments'}; ${remedy}`,
     ]);
-  if (scanner.match(startOfJson) !== '')
+  if (format === 'JSON')
     return { path, value: inFile(path, () => parseJson(text)), places: () => jsonPlaces(text) };
-  if (scanner.match(startOfYaml) === '') return parseToml(path, text);
+  if (format === 'TOML') return parseToml(path, text);
   return await readYaml(path, text, yamlOptions);
+}
+
+/** Null for a text with nothing but comments. */
+export function formatOf(text: string): Format | null {
+  const scanner = new Scanner(text);
+  do scanner.skipBlank();
+  while (scanner.match(/\/\/[^\n]*|\/\*.*?\*\//sy) !== '');
+  if (scanner.isAtEnd()) return null;
+  if (scanner.match(startOfJson) !== '') return 'JSON';
+  return scanner.match(startOfYaml) === '' ? 'TOML' : 'YAML';
 }

@@ -66,7 +66,7 @@ test('only a few texts wait', async () => {
   const waiting = times(4, () => parseSettings('file', long(valid), ''));
   expect((await send(long(valid))).json()).toMatchObject({
     status: 429,
-    detail: '4 other YAML files are being read; try again later',
+    detail: '4 other files are being read; try again later',
   });
   expect((await send(valid)).statusCode).toBe(200);
   await Promise.all(waiting);
@@ -83,7 +83,7 @@ test('a file with secrets does not wait for uploads', async () => {
 function readersOf(): string[] {
   return readdirSync('/proc').filter(
     (pid) =>
-      procFile(pid, 'cmdline').includes('yaml-reader') &&
+      procFile(pid, 'cmdline').includes('-reader.ts') &&
       procFile(pid, 'status').includes(`PPid:\t${process.pid}\n`),
   );
 }
