@@ -34,6 +34,8 @@ export const slowTests = {
     ['browser/act', 50, 'turn', 'components/plans/ components/findings/ components/forms/'],
     ['browser/expansion', 30, 'turn', 'components/space/ views/expansion-view views/whole-history'],
     ['browser/fleet', 60, 'turn', 'dashboard/client/ dashboard/frame/ bundle-dashboard'],
+    ['browser/forms', 150, 'turn', 'dashboard/client/ components/forms/ form.tsx api/versions'],
+    ['browser/secure', 40, 'turn', 'coordinator/notify/ coordinator/trust/ link/open-bus api/open-api'],
     ['browser/manage', 120, 'turn', 'components/volumes/ components/servers/'],
     ['browser/heals', 15, 'turn', 'heals.ts'],
     ['browser/repair', 20, 'turn', 'components/findings/ routes/repair'],

@@ -143,7 +143,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       const preview = previewDeclaration(request);
       if (preview.refusals.length > 0) return preview;
       if (request.shown !== undefined && request.shown !== preview.hash) {
-        const sentence = 'the changes are no longer those of the dry run. Check them again with --dry-run';
+        const sentence = 'the changes are no longer those of the preview: check them again';
         return { ...preview, refusals: [{ pointer: null, sentence }] };
       }
       const unconfirmed = whyClosingUnconfirmed(live.view(), preview, request);

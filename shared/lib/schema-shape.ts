@@ -91,6 +91,8 @@ export function describeAllowed(schema: Schema | undefined, isConfiguration: boo
     case 'number':
       return `a number${rangeOf(schema)}`;
     case 'string':
+      // Other descriptions are sentences about the meaning.
+      if ('pattern' in schema && /^[a-z]/.test(schema.description ?? '')) return String(schema.description);
       return schema.minLength ? 'a string that is not empty' : 'a string';
     case 'boolean':
       return 'true or false';

@@ -88,7 +88,9 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     const page = await open('#/policy/archive');
     await page.getByLabel('Free space threshold (%)').fill('70');
     await page.keyboard.press('Tab');
-    await page.getByText('target.freePercent (40) must be above level.freePercent (70)').waitFor();
+    await page
+      .getByText('Free space after an expansion (%) (40) must be above “Free space threshold (%)” (70)')
+      .waitFor();
     expect(await page.getByRole('button', { name: 'Save changes' }).count()).toBe(0);
     await press(page, 'Discard');
     await page.getByLabel('Mode', { exact: true }).selectOption('plan');

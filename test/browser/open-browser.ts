@@ -47,6 +47,8 @@ export async function visit(
 ): Promise<Visit> {
   const context = await browser.newContext({
     ...{ colorScheme: scheme, viewport: { width, height: 900 } },
+    // The coordinator's own certificate is self-signed.
+    ignoreHTTPSErrors: true,
     ...(zone !== undefined && { timezoneId: zone }),
   });
   if (token !== null) await context.addInitScript(`sessionStorage.setItem('mortar-token', '${token}')`);

@@ -95,7 +95,10 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     await page.getByLabel('Size').fill('much');
     await page.getByLabel('Clients').fill('10.0.6.0/24, 10.0.7.9');
     await press(page, 'Create share');
-    await page.getByRole('alert').getByText('sizeBytes').waitFor();
+    await page
+      .getByRole('alert')
+      .getByText(/^Size must be/)
+      .waitFor();
     await page.getByLabel('Size').fill('100GiB');
     await look(page, `new-share-${size}`);
     await press(page, 'Create share');
@@ -144,6 +147,35 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     },
   );
 
+  test('keeps the files that a deleted share has left, and deletes a share with its files', async () => {
+    const { page } = await visit(browser, served, '#/shares');
+    const changes = () => served.served.apiOptions.coordination.current().state.shareChanges;
+    await press(page, 'Create share');
+    await page.getByLabel('Name').fill('drafts');
+    await page.getByLabel('Volume').selectOption('home');
+    await page.getByLabel('Size').fill('1GiB');
+    await press(page, 'Create share');
+    await page.getByLabel('Size').waitFor({ state: 'detached' });
+    // Only a server can find the files.
+    await page.route('**/v1/shares/drafts', async (route) => {
+      if (route.request().method() !== 'GET') return route.continue();
+      const failure = 'it has files already: to keep them in the share, create it with --use-files';
+      const share = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...share, failure, standing: { ...share.standing, reason: failure } } });
+    });
+    await page.goto(`${served.url}/#/shares/drafts`);
+    await page.getByText('to keep them in the share, choose “Keep existing files”').waitFor();
+    await press(page, 'Keep existing files');
+    await expect.poll(() => changes()?.adopted, { timeout: 30_000 }).toContain('drafts');
+
+    await press(page, 'Delete with files');
+    await page.getByText('They cannot be restored').waitFor();
+    await page.getByRole('button', { name: /^Delete with files/ }).click();
+    await page.getByRole('heading', { level: 1, name: 'Shares' }).waitFor();
+    expect(changes()?.deleted).toMatchObject([{ name: 'drafts', deletesFiles: true }]);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
   describe('with a chat', () => {
     let chat: Server;
     let url: string;
@@ -169,7 +201,7 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
         await page.getByLabel('Name').fill('chat');
         await page.getByLabel('URL').fill('chat.example');
         await press(page, 'Save target');
-        await page.getByRole('alert').getByText('webhook.url must be an address like').waitFor();
+        await page.getByRole('alert').getByText('URL must be an address like').waitFor();
         await page.getByLabel('URL').fill(url);
         await look(page, `target-${size}`);
         await press(page, 'Save target');

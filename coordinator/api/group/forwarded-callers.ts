@@ -18,7 +18,14 @@ export interface Entrance {
 const entranceHeader = 'x-mortar-entrance';
 /** No other header of a caller reaches the leader. */
 const readHeaders = ['authorization', 'x-mortar-user', 'prefer'];
-const changeHeaders = [...readHeaders, 'if-match', 'content-type', 'content-length', 'transfer-encoding'];
+const changeHeaders = [
+  ...readHeaders,
+  'if-match',
+  'if-none-match',
+  'content-type',
+  'content-length',
+  'transfer-encoding',
+];
 
 export function forwardedHeaders(request: FastifyRequest, entrance: Entrance): OutgoingHttpHeaders {
   const passed = isRead(request.method) ? readHeaders : changeHeaders;

@@ -9,6 +9,7 @@ import { makeTokenText } from '../bearer-tokens.ts';
 import { addressesLike } from '../group/tell-addresses.ts';
 import { readLog } from '../read-log.ts';
 import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders } from '../versions.ts';
 import { AuditView } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
 import { pageQuery, writeCursor } from '../views/page.ts';
@@ -39,6 +40,7 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       operationId: 'createToken',
       role: 'admin',
       summary: 'Create a token. Its text is only in this response',
+      headers: versionHeaders,
       body: Strict({
         name: TokenName,
         role: OneOf(accessRoles),
@@ -47,11 +49,16 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       response: { 201: NewTokenView },
       handler(request, reply) {
         const { name, role, lifeSeconds } = request.body;
-        const { text, id, secretHash } = makeTokenText();
         const createdAt = now();
+        const namesake = tokens
+          .list(createdAt)
+          .find((each) => each.name === name && each.expiresAt > createdAt);
+        requireVersion(request, namesake, `the token ${name}`);
+        const { text, id, secretHash } = makeTokenText();
         const expiresAt = createdAt + lifeSeconds * 1000;
         const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
         tokens.add({ ...token, secretHash });
+        request.changes = [describeToken(token)];
         void reply.code(201);
         const asked = callerOf(request).port ?? port;
         return { ...viewToken(token), text, ...asked, ...(group && addressesLike(asked, group())) };
@@ -64,9 +71,11 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       summary: 'Revoke a token, with immediate effect',
       params: Strict({ id: TokenId }),
       response: { 200: TokenView },
-      handler({ params: { id } }) {
+      handler(request) {
+        const { id } = request.params;
         const token = tokens.remove(id);
         if (token === null) throw new MortarError('not-found', `unknown token ${id}`);
+        request.changes = [describeToken(token)];
         return viewToken(token);
       },
     }),
@@ -106,4 +115,8 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       },
     }),
   ];
+}
+
+function describeToken({ name, id, role }: Pick<TokenView, 'name' | 'id' | 'role'>): string {
+  return `token ${name} (${id}), role ${role}`;
 }

@@ -11,6 +11,7 @@ import { serverIn } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders } from '../versions.ts';
 import { findingKey } from '../views/health-view.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 
@@ -80,6 +81,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
       summary:
         'Mute findings with a code for a limited time: they do not affect the health, and no notifications are sent',
       params,
+      headers: versionHeaders,
       body: Strict({
         subject: Type.Optional(Subject),
         forMs: Type.Integer({
@@ -95,6 +97,10 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
         const { subject = null, reason = null, forMs } = request.body;
         if (subject !== null)
           refuseMisspeltSubject(request, coordination.current(), request.params.code, subject);
+        const known = muting
+          .mutes()
+          .find((each) => each.code === request.params.code && each.subject === subject);
+        requireVersion(request, known, 'this mute');
         return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
       },
     }),

@@ -1,5 +1,4 @@
 // Notification targets: their delivery status, tests, and changes of those that are not in coordinator.toml.
-import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
 import { Value } from 'typebox/value';
@@ -18,7 +17,7 @@ import {
   type TargetSettings,
   withoutSecrets,
 } from '../../notify/target-settings.ts';
-import { type Api, routesOf } from '../typed-instance.ts';
+import { type Access, type Api, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { ListedTarget, listTarget } from '../views/notification-view.ts';
 
@@ -29,12 +28,14 @@ const params = Strict({
   }),
 });
 
-/** Secrets are part of the version. Without this value, a viewer could try out which secret has that version. */
-const salt = randomUUID();
-const versioned = (settings: TargetSettings) => ({ settings, salt });
-
-export function addNotificationRoutes(api: Api, { notifications }: Coordination) {
+export function addNotificationRoutes(api: Api, { notifications }: Coordination, { salt = '' }: Access) {
   const routes = routesOf(api, 'health');
+  /** Secrets are part of the version. Without the salt, a caller could try out which secret has that version. */
+  const versioned = (settings: TargetSettings | undefined) => settings && { settings, salt };
+
+  function requireKnown(request: FastifyRequest, name: string): void {
+    requireVersion(request, versioned(notifications.own().get(name)), `the target ${name}`);
+  }
 
   function isOwn(name: string): boolean {
     return notifications.own().has(name);
@@ -85,7 +86,7 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
       handler(request, reply) {
         const { name } = request.params;
         const before = notifications.own().get(name) ?? {};
-        requireVersion(request, versioned(before));
+        requireKnown(request, name);
         const settings = withKnownSecrets(request.body, before);
         notifications.setOwn(name, settings);
         request.changes = [
@@ -101,8 +102,11 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
       role: 'admin',
       summary: 'Remove a notification target that was added here, and what waits for it',
       params,
+      headers: versionHeaders,
       response: { 200: ShownTarget },
-      handler({ params: { name } }) {
+      handler(request) {
+        const { name } = request.params;
+        requireKnown(request, name);
         const settings = find(name);
         notifications.setOwn(name, null);
         return withoutSecrets(settings);
@@ -115,7 +119,11 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination)
       summary: 'Send a test notification to one target, or to all, and return the results',
       body: Strict({ name: Type.Optional(Type.String({ minLength: 1, maxLength: 63 })) }),
       response: { 200: Type.Object({ items: Type.Array(Tested) }) },
-      handler: async ({ body }) => ({ items: await notifications.test(body.name ?? null) }),
+      async handler(request) {
+        const items = await notifications.test(request.body.name ?? null);
+        request.changes = items.map(({ name }) => `tested: ${name}`);
+        return { items };
+      },
     }),
   ];
 }

@@ -1,7 +1,10 @@
 // What a policy form needs: all settings with their explanations, and the effect of a change before it is saved.
 import { Type } from 'typebox';
+import { Policy } from '../../../shared/model/policy/policy.ts';
+import { changedPolicy } from '../../../shared/model/policy/policy-change.ts';
 import { policyFields } from '../../../shared/model/policy/policy-fields.ts';
-import { Strict } from '../../../shared/model/schema.ts';
+import { Nullable, Strict } from '../../../shared/model/schema.ts';
+import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { nextTurn } from '../take-turns.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
@@ -11,6 +14,12 @@ import {
   PolicySettingView,
   previewPolicy,
 } from '../views/policy-preview-view.ts';
+
+const PreviewedPolicy = Type.Object({
+  ...PolicyPreviewView.properties,
+  /** The whole policy after `change`. A part that was off gets initial values for its other settings. */
+  policy: Nullable(Policy),
+});
 
 export function addPolicyPreviewRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'volumes');
@@ -30,10 +39,15 @@ export function addPolicyPreviewRoutes(api: Api, coordination: Coordination) {
       summary:
         'Preview the effect of changed settings on a volume, or on all volumes with the default policy. Nothing is changed',
       body: Strict(PolicyPreviewRequest),
-      response: { 200: PolicyPreviewView },
-      handler(request) {
+      response: { 200: PreviewedPolicy },
+      async handler(request) {
         request.isQuestion = true;
-        return previewPolicy(coordination.current(), request.body, nextTurn);
+        const current = coordination.current();
+        const { volume, reset } = request.body;
+        const before =
+          volume === null || reset ? current.state.intent.defaults : policyOf(current.state, volume);
+        const preview = await previewPolicy(current, request.body, nextTurn);
+        return { ...preview, policy: preview.change && changedPolicy(before, preview.change) };
       },
     }),
   ];

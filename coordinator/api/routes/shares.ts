@@ -1,6 +1,7 @@
 // Shares: directories of volumes with a size and a list of clients, and their keys for S3 and Swift.
 
 import { randomBytes } from 'node:crypto';
+import type { FastifyRequest } from 'fastify';
 import { type Static, Type } from 'typebox';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -14,6 +15,7 @@ import type { Coordination } from '../../loop/coordination.ts';
 import { RefusedError } from '../errors.ts';
 import { foundBy } from '../known-names.ts';
 import { type Access, type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { CloseVolume } from '../views/access-view.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 import { NewShareKeyView, viewNewKey } from '../views/s3-view.ts';
@@ -112,6 +114,16 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
     throw new MortarError('not-found', `there is no share ${name}${didYouMean(name, names)}`);
   }
 
+  /** Keys have their own operations, so they are not part of the version. */
+  function versioned(name: string): object | undefined {
+    const share = coordination.current().state.shares.find((each) => each.name === name);
+    return share && { ...share, keys: null };
+  }
+
+  function requireKnown(request: FastifyRequest, name: string): void {
+    requireVersion(request, versioned(name), `the share ${name}`);
+  }
+
   /** Changes a share, or throws why that is refused. */
   function change(wanted: ShareChange, who: string, given?: Consent): Pick<ChangedShareView, 'risks'> {
     const { risks } = accepted(coordination.changeShare(wanted, who, given));
@@ -141,21 +153,23 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       params,
       response: { 200: ShareView },
       isShared: true,
-      handler: (request) => find(request.params.name),
+      handler: ({ params: { name } }, reply) => withVersion(reply, find(name), versioned(name)),
     }),
 
     routes.post('/v1/shares', {
       operationId: 'createShare',
       role: 'operator',
       summary: 'Create a share. Its `state` is `ready` as soon as clients can mount it',
+      headers: versionHeaders,
       body: Strict({ name: ShareName, ...Creation.properties, ...consent }),
       response: { 201: ChangedShareView },
       preValidation: coordination.renewClients,
       handler(request, reply) {
         const { name, shown, closeVolume, ...settings } = request.body;
+        requireKnown(request, name);
         const harm = change(creationOf(name, settings), askerOf(request), { shown, closeVolume });
         void reply.code(201).header('location', `/v1/shares/${name}`);
-        return { ...find(name), ...harm };
+        return withVersion(reply, { ...find(name), ...harm }, versioned(name));
       },
     }),
 
@@ -164,6 +178,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       role: 'operator',
       summary:
         'Preview one of `create`, `change` and `delete` for a share, with the clients that it cuts off. Changes nothing',
+      headers: versionHeaders,
       body: Strict({
         name: ShareName,
         create: Type.Optional(Creation),
@@ -175,6 +190,7 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       handler(request) {
         request.isQuestion = true;
         const { name, ...body } = request.body;
+        requireKnown(request, name);
         const [wanted, ...others] = [
           body.create && creationOf(name, body.create),
           body.change && changeOf(name, body.change),
@@ -192,14 +208,16 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       summary:
         'Change the size or the clients of a share. `allow` replaces all clients, `addedClients` are allowed in addition',
       params,
+      headers: versionHeaders,
       body: Strict({ ...Change.properties, ...consent }),
       response: { 200: ChangedShareView },
       preValidation: coordination.renewClients,
-      handler(request) {
+      handler(request, reply) {
         const { name } = request.params;
+        requireKnown(request, name);
         const { shown, closeVolume, ...settings } = request.body;
         const harm = change(changeOf(name, settings), askerOf(request), { shown, closeVolume });
-        return { ...find(name), ...harm };
+        return withVersion(reply, { ...find(name), ...harm }, versioned(name));
       },
     }),
 
@@ -208,10 +226,12 @@ export function addShareRoutes(api: Api, coordination: Coordination, { now }: Ac
       role: 'operator',
       summary: 'Delete a share. Its files are kept in its volume unless `deleteFiles` is true',
       params,
+      headers: versionHeaders,
       body: Strict({ ...Deletion.properties, shown }),
       response: { 200: ChangedShareView },
       preValidation: coordination.renewClients,
       handler(request) {
+        requireKnown(request, request.params.name);
         const share = find(request.params.name);
         return {
           ...share,

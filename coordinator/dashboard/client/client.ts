@@ -5,6 +5,8 @@ import type { Problem } from '../../api/errors.ts';
 const tokenKey = 'mortar-token';
 /** Longer than any response takes. After this time the coordinator counts as offline. */
 const patienceMs = 15_000;
+/** A change may wait for others, such as a slow mail server. The coordinator closes a silent connection after this time. */
+const changePatienceMs = 60_000;
 
 const silence = { status: 0, detail: 'No response from the coordinator.' };
 const doubt = {
@@ -16,12 +18,13 @@ const doubt = {
 export class Refusal extends Error {
   override name = 'Refusal';
   readonly status: number;
+  /** At least one. */
   readonly reasons: readonly string[];
 
   constructor({ status, detail, reasons = [] }: Pick<Problem, 'status' | 'detail' | 'reasons'>) {
     super(detail);
     this.status = status;
-    this.reasons = reasons;
+    this.reasons = reasons.length === 0 ? [detail] : reasons;
   }
 }
 
@@ -39,22 +42,29 @@ export interface Address<T> {
 }
 
 /** Returns the JSON at `path`. Throws a Refusal. */
-export async function ask<T>({ path }: Address<T>): Promise<T> {
-  return jsonIn(await send(path, { signal: AbortSignal.timeout(patienceMs) }));
+export async function ask<T>(address: Address<T>): Promise<T> {
+  return (await read(address)).value;
 }
 
-/** Requests a change and returns its result. Throws a Refusal. */
+/** The same with its ETag, or null if it has none. */
+export async function read<T>({ path }: Address<T>): Promise<{ value: T; version: string | null }> {
+  const response = await send(path, { signal: AbortSignal.timeout(patienceMs) });
+  return { value: await jsonIn(response), version: response.headers.get('etag') };
+}
+
+/** Requests a change, if `precondition` holds, and returns its result. Throws a Refusal. */
 export async function change<M extends ChangeMethod, Path extends PathOf<M>>(
   method: M,
   path: Path,
   body: NoInfer<BodyOf<M, Path>>,
+  precondition: Readonly<Record<string, string>> = {},
 ): Promise<AnswerOf<M, Path>> {
   const response = await send(path, {
     method,
     body: JSON.stringify(body ?? {}),
-    signal: AbortSignal.timeout(patienceMs),
+    signal: AbortSignal.timeout(changePatienceMs),
     // An unknown name in a change is an error.
-    headers: { 'content-type': 'application/json', prefer: 'handling=strict' },
+    headers: { 'content-type': 'application/json', prefer: 'handling=strict', ...precondition },
   });
   return jsonIn(response);
 }
@@ -67,6 +77,13 @@ function jsonIn<T>(response: Response): Promise<T> {
 /** Sends a request with the token. Throws a Refusal unless the response is successful. */
 export async function send(path: string, { headers, ...request }: RequestInit): Promise<Response> {
   const token = sessionStorage.getItem(tokenKey);
+  // A browser refuses to send such a header, which would look like a lost connection.
+  const odd = /[^!-~]/u.exec(token ?? '');
+  if (odd !== null) {
+    const code = odd[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
+    const detail = `The token has an invisible or invalid character (U+${code}) at position ${odd.index + 1}. Copy it again.`;
+    throw new Refusal({ status: 401, detail });
+  }
   const authorization = token === null ? {} : { authorization: `Bearer ${token}` };
   const response = await fetch(path, { ...request, headers: { ...headers, ...authorization } }).catch(() => {
     throw new Refusal(request.method === undefined ? silence : doubt);

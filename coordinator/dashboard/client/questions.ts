@@ -110,8 +110,7 @@ export const questions = {
   }),
   maintenance: () => question('/v1/maintenance', {}, ['health']),
   notified: () => question('/v1/notifications', {}, ['findings', 'health', 'journal']),
-  /** For a form, which must not change while it is filled in. */
-  notificationTarget: (name: string) => question(`/v1/notifications/${encode(name)}`, {}, []),
+  notificationTarget: (name: string) => question(`/v1/notifications/${encode(name)}`, {}, ['journal']),
   joinTokens: () => question('/v1/join-tokens', {}, ['journal']),
   tokens: () => question('/v1/tokens', {}, ['journal']),
   audit: (filters: Filters) => question('/v1/audit', filters, ['journal']),

@@ -42,8 +42,14 @@ export function useRoute(): Route {
  * adds no entry to the browser history.
  */
 export function useFilters(): [Route['filters'], (changes: Route['filters']) => void] {
-  const { screen, name, filters } = useRoute();
-  return [filters, (changes) => location.replace(linkTo(screen, name, { ...filters, ...changes }))];
+  return [useRoute().filters, changeFilters];
+}
+
+function changeFilters(changes: Route['filters']): void {
+  const { screen, name, filters } = readRoute(location.hash);
+  location.replace(linkTo(screen, name, { ...filters, ...changes }));
+  // The browser's own event comes later. A redraw before it would put the old text into the field.
+  dispatchEvent(new Event('hashchange'));
 }
 
 /** Returns the text unchanged if it is not valid, for URLs typed by hand. */

@@ -1,8 +1,9 @@
 // The form of a notification target as texts, PURE, and its conversion from and to the settings of the API.
-import { readListOf } from '../../../shared/lib/read-value.ts';
+import { readList, readListOf } from '../../../shared/lib/read-value.ts';
 import type { NewsEvent } from '../../../shared/model/findings/notification.ts';
 import type { Severity } from '../../../shared/model/findings/severity.ts';
 import type { ShownTarget, TargetChange } from '../../api/views/notification-view.ts';
+import { numberIn } from './exact-values.ts';
 
 type Webhook = NonNullable<ShownTarget['webhook']>;
 type Email = NonNullable<ShownTarget['email']>;
@@ -13,7 +14,8 @@ const kindOfFormat = { text: 'chat', data: 'webhook', teams: 'teams', discord: '
 export interface TargetDraft {
   readonly kind: keyof typeof formatOfKind | 'email';
   readonly severity: Severity;
-  readonly events: readonly NewsEvent[];
+  /** Separated by commas. */
+  readonly events: string;
   /** Codes of findings, separated by commas. Empty for all. */
   readonly codes: string;
   /** Secrets are empty unless the user enters a new one. */
@@ -37,12 +39,10 @@ export const eventLabels: Readonly<Record<NewsEvent, string>> = {
   'plan-failed': 'failed plans',
 };
 
-export const allEvents = Object.keys(eventLabels) as NewsEvent[];
-
 export const emptyDraft: TargetDraft = {
   kind: 'chat',
   severity: 'warning',
-  events: allEvents,
+  events: Object.keys(eventLabels).join(),
   codes: '',
   url: '',
   secret: '',
@@ -61,7 +61,7 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
     return {
       ...emptyDraft,
       severity,
-      events,
+      events: events.join(),
       codes: codes.join(', '),
       kind: kindOfFormat[format],
     };
@@ -72,7 +72,7 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
     ...emptyDraft,
     kind: 'email',
     severity,
-    events,
+    events: events.join(),
     host,
     tls,
     user,
@@ -87,7 +87,7 @@ export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
 export function settingsIn(draft: TargetDraft): TargetChange {
   const { kind, severity, events, url, secret, password, host, port, tls, user, from, to } = draft;
   const codes = readListOf(undefined, draft.codes) as Webhook['codes'];
-  const wanted = { severity, events: [...events], ...(codes?.length && { codes }) };
+  const wanted = { severity, events: readList(events) as NewsEvent[], ...(codes?.length && { codes }) };
   if (kind !== 'email') {
     const format = formatOfKind[kind];
     return { webhook: { ...wanted, format, ...given({ url: url.trim(), secret: secret.trim() }) } };
@@ -100,7 +100,7 @@ export function settingsIn(draft: TargetDraft): TargetChange {
       from: from.trim(),
       to: readListOf('email', to),
       ...given({ user: user.trim(), password }),
-      ...(port.trim() !== '' && { port: Number(port) }),
+      ...(port.trim() !== '' && { port: numberIn(port) }),
     },
   };
 }

@@ -1,7 +1,7 @@
 // Requests data and keeps it up to date while it is shown.
 import { useContext, useEffect, useState } from 'preact/hooks';
 import type { ChangeTopic } from '../../../shared/model/change.ts';
-import { ask, Refusal } from './client.ts';
+import { Refusal, read } from './client.ts';
 import { ChangesContext } from './follow-changes.ts';
 import { coordinatorNow } from './now.ts';
 import type { Question } from './questions.ts';
@@ -9,6 +9,8 @@ import type { Question } from './questions.ts';
 export interface Answer<T> {
   /** The newest data. Null before the first response. It remains if a later request fails, except with a 404. */
   readonly value: T | null;
+  /** The ETag of `value`, if it has one. */
+  readonly version: string | null;
   /** Why the newest request failed. Null if it succeeded. */
   readonly refusal: Refusal | null;
   /** The coordinator's time of the response. Ages in the data are relative to it. */
@@ -16,14 +18,42 @@ export interface Answer<T> {
 }
 
 /** The wait before a request without a response is repeated. */
-const retryMs = 5_000;
+export const retryMs = 5_000;
 const slowRestMs = 5_000;
 
-const nothingYet = { value: null, refusal: null, at: 0 };
+const nothingYet = { value: null, version: null, refusal: null, at: 0 };
 
 /** The last response of each path, shown at once when the user returns. */
 const remembered = new Map<string, Answer<unknown>>();
 const mostRemembered = 100;
+
+/** The answers on the screen, by the function that requests each again. */
+const shown = new Map<() => Promise<void>, Answer<unknown>>();
+const failureListeners = new Set<() => void>();
+
+function note(askNow: () => Promise<void>, answer: Answer<unknown> | null): void {
+  const hadFailed = shown.get(askNow)?.refusal;
+  if (answer === null) shown.delete(askNow);
+  else shown.set(askNow, answer);
+  if (hadFailed || answer?.refusal) for (const listener of failureListeners) listener();
+}
+
+/** Requests again all data on the screen that has a version. Resolves when it is drawn. */
+export async function renewVersions(): Promise<void> {
+  await Promise.all([...shown].flatMap(([askNow, { version }]) => (version === null ? [] : askNow())));
+  await new Promise((resolve) => setTimeout(resolve));
+}
+
+/** An answer on the screen that is out of date or missing, because its newest request has failed. Null if there is none. */
+export function useFailedAnswer(): Answer<unknown> | null {
+  const [, redraw] = useState({});
+  useEffect(() => {
+    const listener = () => redraw({});
+    failureListeners.add(listener);
+    return () => void failureListeners.delete(listener);
+  }, []);
+  return shown.values().find(({ value, refusal }) => (value === null ? mayPass(refusal) : refusal)) ?? null;
+}
 
 /** Sends the request now, and again after each change of its topics or a failure that may pass. */
 export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<T>): Answer<T> {
@@ -31,26 +61,30 @@ export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<
   const [answer, setAnswer] = useState<Answer<T>>(() => recall<T>(path) ?? nothingYet);
 
   useEffect(() => {
-    let isAsking = false;
+    let asking: Promise<void> | null = null;
     let isAskedAgain = false;
     let isOver = false;
     let askedAt = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const askNow = async (): Promise<void> => {
-      isAskedAgain = isAsking;
-      // One request at a time, so slow responses do not pile up.
-      if (isAsking) return;
-      isAsking = true;
-      askedAt = Date.now();
-      const next = await askOnce<T>(path);
-      isAsking = false;
-      if (isOver) return;
-      setAnswer(next);
-      if (isAskedAgain) await askNow();
-      else if (mayPass(next.refusal)) {
+    const askUntilCurrent = async (): Promise<void> => {
+      while (isAskedAgain && !isOver) {
+        isAskedAgain = false;
+        askedAt = Date.now();
+        const next = await askOnce<T>(path);
+        if (isOver) return;
+        setAnswer(next);
+        note(askNow, next);
+        if (isAskedAgain || !mayPass(next.refusal)) continue;
         askedAt = 0;
         askIn(retryMs);
       }
+      asking = null;
+    };
+    const askNow = (): Promise<void> => {
+      isAskedAgain = true;
+      // One request at a time, so slow responses do not pile up.
+      asking ??= askUntilCurrent();
+      return asking;
     };
     const askIn = (waitMs: number): void => {
       clearTimeout(timer);
@@ -74,19 +108,20 @@ export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<
       isOver = true;
       clearTimeout(timer);
       leave();
+      note(askNow, null);
     };
   }, [changes, path, topics.join(), restMs]);
   return answer;
 }
 
 /** Whether the request failed only for now: no response, an error of the coordinator, or too many requests. */
-function mayPass(refusal: Refusal | null): boolean {
+export function mayPass(refusal: Refusal | null): boolean {
   return refusal !== null && (refusal.status === 0 || refusal.status === 429 || refusal.status >= 500);
 }
 
 async function askOnce<T>(path: string): Promise<Answer<T>> {
   try {
-    const answer = { value: await ask<T>({ path }), refusal: null, at: coordinatorNow() };
+    const answer = { ...(await read<T>({ path })), refusal: null, at: coordinatorNow() };
     remember(path, answer);
     return answer;
   } catch (error) {

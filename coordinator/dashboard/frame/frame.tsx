@@ -6,15 +6,18 @@ import type { GroupView } from '../../api/views/group-view.ts';
 import type { HealthView } from '../../api/views/health-view.ts';
 import { CallerContext } from '../client/caller.ts';
 import { hasToken, signInWith } from '../client/client.ts';
+import { forgetDrafts } from '../client/drafts.ts';
 import { useLoss } from '../client/follow-changes.ts';
 import { NamesContext, noNames } from '../client/names.ts';
 import { takeTime, useNow } from '../client/now.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useRoute } from '../client/route.ts';
 import { keptTimeZone, TimeZoneContext } from '../client/time-zone.ts';
-import { useAnswer } from '../client/use-answer.ts';
+import { useAnswer, useFailedAnswer } from '../client/use-answer.ts';
 import { NoLeaderBanner, OtherCoordinators } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
+import { Title } from '../components/elements/headings.tsx';
+import { Ago } from '../components/elements/quantities.tsx';
 import type { Screen } from '../screens.ts';
 import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
@@ -31,7 +34,7 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
   const { role } = useContext(CallerContext);
   // Requests for other screens would be refused, each with an entry in the audit log.
   const open = screens.filter(({ role: needed = 'viewer' }) => isAllowed(role, needed));
-  const shown = open.find(({ path }) => path === screen) ?? screens[0];
+  const shown = open.find(({ path }) => path === screen) ?? noScreen;
   const Shown = name === null ? shown.List : (shown.One ?? shown.List);
   const [zone, setZone] = useState(keptTimeZone);
   const content = useRef<HTMLElement>(null);
@@ -105,12 +108,36 @@ export function Frame({ onSignIn }: { onSignIn: () => void }) {
   );
 }
 
+const noScreen: Screen = { path: 'none', title: 'Page not available', List: NoScreen };
+
+function NoScreen() {
+  const { screen } = useRoute();
+  const { role } = useContext(CallerContext);
+  const known = screens.find(({ path }) => path === screen);
+  return (
+    <>
+      <Title text={noScreen.title} />
+      <p>
+        {known === undefined
+          ? `There is no page “${screen}”.`
+          : `${known.title} needs the role ${known.role}, and you have the role ${role}.`}{' '}
+        <a href={linkTo('')}>Go to the overview</a>
+      </p>
+    </>
+  );
+}
+
+function signOut(): void {
+  forgetDrafts();
+  signInWith(null);
+}
+
 function Reader({ onSignIn }: { onSignIn: () => void }) {
   const { name, role } = useContext(CallerContext);
   return (
     <p class="reader">
       <span>{hasToken() ? `${name}, ${role}` : 'Not signed in (read-only)'}</span>
-      <button type="button" class="plain" onClick={hasToken() ? () => signInWith(null) : onSignIn}>
+      <button type="button" class="plain" onClick={hasToken() ? signOut : onSignIn}>
         {hasToken() ? 'Sign out' : 'Sign in'}
       </button>
     </p>
@@ -120,13 +147,26 @@ function Reader({ onSignIn }: { onSignIn: () => void }) {
 /** Shorter interruptions are not shown. */
 const graceMs = 2_000;
 
-/** Warns that the page is outdated while the coordinator sends no events. */
+/** Warns that the page is outdated while the coordinator sends no events, or a request fails. It stays in view. */
 function ConnectionBanner({ group }: { group: GroupView | undefined }) {
   useNow();
   const loss = useLoss();
+  const failed = useFailedAnswer();
   const lostMs = loss === null ? 0 : Date.now() - loss.since;
   return (
-    <div role="status">
+    <div class="outdated" role="status">
+      {loss === null && failed !== null && (
+        <p class="banner">
+          <strong>Some data below is {failed.value === null ? 'missing' : 'out of date'}</strong>
+          {failed.value !== null && (
+            <>
+              {' '}
+              (read <Ago at={failed.at} />)
+            </>
+          )}
+          : {failed.refusal?.message}
+        </p>
+      )}
       {lostMs > graceMs && (
         <p class="banner">
           <strong>Disconnected for {formatDuration(Math.floor(lostMs / 1_000) * 1_000)}.</strong> The data

@@ -1,48 +1,37 @@
 // The freeze: suspends all changes to the cluster, and a banner for as long as it lasts.
-import { useState } from 'preact/hooks';
 import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
+import { useForm } from '../client/use-form.ts';
 import { Ago } from '../components/elements/quantities.tsx';
 import { Action } from '../components/forms/action.tsx';
-import { ReasonInput } from '../components/forms/controls.tsx';
+import { CloseButton, FormFields, reasonField } from '../components/forms/form.tsx';
 
 /** The button. Empty while the cluster is frozen, because the banner has the one that ends it. */
 export function FreezeButton() {
-  const { value } = useAnswer(questions.cluster());
-  const [isOpen, setOpen] = useState(false);
-  const [reason, setReason] = useState('');
+  const { value, version } = useAnswer(questions.cluster());
+  const fields = { freezeReason: reasonField('Reason for the freeze') };
+  const form = useForm('freeze', fields, { version, isPart: true });
   if (!useMay('operator') || value === null || value.isFrozen) return null;
-  if (!isOpen)
+  if (!form.isOpen)
     return (
-      <button type="button" onClick={() => setOpen(true)}>
+      <button type="button" onClick={form.open}>
         Freeze changes
       </button>
     );
+  const body = { isFrozen: true, freezeReason: form.values.freezeReason.trim() || null };
   return (
-    <div class="freeze">
-      <ReasonInput label="Reason for the freeze" value={reason} onInput={setReason} />
-      <Action
-        method="PATCH"
-        path="/v1/cluster"
-        body={{ isFrozen: true, freezeReason: reason.trim() === '' ? null : reason.trim() }}
-        weight="main"
-        onDone={() => {
-          setOpen(false);
-          setReason('');
-        }}
-      >
+    <FormFields form={form} layout="line">
+      <Action method="PATCH" path="/v1/cluster" body={body} weight="main" form={form}>
         Freeze
       </Action>
-      <button type="button" onClick={() => setOpen(false)}>
-        Close
-      </button>
+      <CloseButton form={form} />
       <p class="fine">
         Until you resume changes, Mortar starts no plan and no step. A rebalance or heal that GlusterFS has
         started continues.
       </p>
-    </div>
+    </FormFields>
   );
 }
 

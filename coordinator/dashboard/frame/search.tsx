@@ -1,6 +1,7 @@
 // The search for volumes, shares, servers, plans, bricks and findings. The key `/` starts it on every screen.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { SearchView } from '../../api/views/search-view.ts';
+import { ask, asRefusal, Refusal } from '../client/client.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
@@ -30,6 +31,15 @@ export function Search() {
     };
   }, []);
 
+  /** Enter may come before the results. */
+  async function openFirst(): Promise<void> {
+    const answer = await ask(questions.search(text.trim())).catch(asRefusal);
+    const [hit] = answer instanceof Refusal ? [] : answer.items;
+    if (hit === undefined || input.current?.value !== text) return;
+    location.assign(placeOf(hit));
+    setText('');
+  }
+
   /** Moves the focus between the input and the results. */
   function move(event: KeyboardEvent): void {
     if (event.key === 'Escape') {
@@ -50,7 +60,7 @@ export function Search() {
       onKeyDown={move}
       onSubmit={(event) => {
         event.preventDefault();
-        box.current?.querySelector('a')?.click();
+        void openFirst();
       }}
     >
       <input

@@ -6,15 +6,18 @@ import { targetFields } from '../../columns/findings.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { TargetForm } from '../components/cluster/target-form.tsx';
+import { useForm } from '../client/use-form.ts';
+import { ChangeTarget, NewTarget } from '../components/cluster/target-form.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Action, DeleteAction } from '../components/forms/action.tsx';
 import { ListTitle } from '../components/forms/list-title.tsx';
 
 export function NotificationsScreen() {
-  /** The target that is being changed. */
-  const [edited, edit] = useState<string | null>(null);
+  // The name of the target that is being changed is a draft too, so a link does not close its form.
+  const edited = useForm('changed target', { name: { label: 'Target' } });
+  const edit = (name: string) => edited.set('name', name);
+  const { name } = edited.values;
   const isAdmin = useMay('admin');
   return (
     <>
@@ -22,21 +25,13 @@ export function NotificationsScreen() {
         text="Notifications"
         label="Add target"
         needs="admin"
-        form={(close) => <TargetForm existing={null} onClose={close} />}
+        form={(close) => <NewTarget onClose={close} />}
       />
+      {isAdmin && name !== '' && <ChangeTarget key={name} name={name} onClose={edited.discard} />}
       <Answered to={useAnswer(questions.notified())}>
         {({ items }) => <Targets targets={items} onEdit={isAdmin ? edit : null} />}
       </Answered>
-      {edited !== null && <Change key={edited} name={edited} onClose={() => edit(null)} />}
     </>
-  );
-}
-
-function Change({ name, onClose }: { name: string; onClose: () => void }) {
-  return (
-    <Answered to={useAnswer(questions.notificationTarget(name))}>
-      {(settings, at) => <TargetForm key={at} existing={{ name, settings }} onClose={onClose} />}
-    </Answered>
   );
 }
 

@@ -4,7 +4,7 @@ import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/elements/answered.tsx';
 import { Title } from '../components/elements/headings.tsx';
-import { PolicyForm } from '../components/volumes/policy-form.tsx';
+import { PolicyForm, PolicyReset } from '../components/volumes/policy-form.tsx';
 
 export function DefaultPolicyScreen() {
   const settings = useAnswer(questions.policySettings());
@@ -17,7 +17,9 @@ export function DefaultPolicyScreen() {
       <Answered to={settings}>
         {({ items }) => (
           <Answered to={cluster}>
-            {({ defaults }) => <PolicyForm volume={null} policy={defaults} settings={items} />}
+            {({ defaults }) => (
+              <PolicyForm volume={null} policy={defaults} version={cluster.version} settings={items} />
+            )}
           </Answered>
         )}
       </Answered>
@@ -38,13 +40,15 @@ export function PolicyScreen({ name }: { name: string }) {
           <Answered to={policy}>
             {({ policy: present, isDefault }) => (
               <>
-                {isDefault && (
+                {isDefault ? (
                   <p class="fine">
                     {name} uses the <a href={linkTo('policy')}>default policy</a>. If you save a change, it
                     gets its own policy.
                   </p>
+                ) : (
+                  <PolicyReset volume={name} version={policy.version} />
                 )}
-                <PolicyForm volume={name} policy={present} settings={items} />
+                <PolicyForm volume={name} policy={present} version={policy.version} settings={items} />
               </>
             )}
           </Answered>

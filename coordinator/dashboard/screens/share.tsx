@@ -1,6 +1,4 @@
 // One share: its usage, the commands for its clients, and its settings.
-import { useState } from 'preact/hooks';
-import type { ShareView } from '../../api/views/share-view.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
@@ -10,16 +8,17 @@ import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { FullWhen, Size } from '../components/elements/quantities.tsx';
 import { Sentence } from '../components/elements/text.tsx';
-import { ShareAction } from '../components/shares/share-action.tsx';
-import { ShareForm } from '../components/shares/share-form.tsx';
+import { inShareWords, KeepFiles, ShareChanges } from '../components/shares/share-form.tsx';
 import { ShareKeys } from '../components/shares/share-keys.tsx';
 import { ClientSetup } from '../components/volumes/client-setup.tsx';
 
 const protocols: Readonly<Record<string, string>> = { glusterfs: 'GlusterFS', nfs: 'NFS' };
 
 export function ShareScreen({ name }: { name: string }) {
+  const answer = useAnswer(questions.share(name));
+  const isOperator = useMay('operator');
   return (
-    <Answered to={useAnswer(questions.share(name))}>
+    <Answered to={answer}>
       {(share) => (
         <>
           <Title text={name}>
@@ -38,7 +37,8 @@ export function ShareScreen({ name }: { name: string }) {
               <a href={linkTo('volumes', share.volume)}>volume: {share.volume}</a>
             </p>
           </Title>
-          <Sentence text={share.standing.reason} />
+          <Sentence text={share.standing.reason && inShareWords(share.standing.reason)} />
+          {isOperator && <KeepFiles share={share} />}
           <Sentence text={share.nfsRoot} />
           <Sentence
             text={
@@ -67,29 +67,9 @@ export function ShareScreen({ name }: { name: string }) {
             </Section>
           ))}
           <ShareKeys share={share} />
-          <Changes share={share} />
+          {isOperator && <ShareChanges share={share} version={answer.version} />}
         </>
       )}
     </Answered>
-  );
-}
-
-function Changes({ share }: { share: ShareView }) {
-  const [isOpen, setOpen] = useState(false);
-  if (!useMay('operator')) return null;
-  if (isOpen) return <ShareForm existing={share} onClose={() => setOpen(false)} />;
-  return (
-    <div class="actions">
-      <button type="button" onClick={() => setOpen(true)}>
-        Change
-      </button>
-      <ShareAction
-        wanted={{ name: share.name, delete: {} }}
-        question={`Delete ${share.name}? Its files are kept in ${share.volume}.`}
-        onDone={() => location.assign(linkTo('shares'))}
-      >
-        Delete
-      </ShareAction>
-    </div>
   );
 }

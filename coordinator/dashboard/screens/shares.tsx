@@ -6,7 +6,7 @@ import { linkTo } from '../client/route.ts';
 import { Listing } from '../components/elements/listing.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { ListTitle } from '../components/forms/list-title.tsx';
-import { ShareForm } from '../components/shares/share-form.tsx';
+import { NewShare } from '../components/shares/share-form.tsx';
 
 export function SharesScreen() {
   return (
@@ -15,7 +15,7 @@ export function SharesScreen() {
         text="Shares"
         label="Create share"
         needs="operator"
-        form={(close) => <ShareForm existing={null} onClose={close} />}
+        form={(close) => <NewShare onClose={close} />}
       />
       <Listing
         question={questions.shares}

@@ -26,7 +26,9 @@ test('approvals and changes of the declaration, disks and shares renew the repor
     ['DELETE', '/v1/shares/photos'],
   ] as const) {
     renewReports.mockClear();
-    await api.inject({ method, url, payload: {} });
+    // An invalid declaration is refused while it is read.
+    const cluster = { servers: [{ name: 'gluster1', address: '10.0.0.1' }] };
+    await api.inject({ method, url, payload: url.includes('/declared') ? { cluster } : {} });
     expect(renewReports, `${method} ${url}`).toHaveBeenCalledOnce();
   }
 });

@@ -165,7 +165,7 @@ test('a volume that is not there is shown with its place, and made as it was sho
   );
   const [, hash = ''] = /mortar apply --shown ([0-9a-f]{64}) -f /.exec(shown.stdout) ?? [];
   expect((await apply(text, '--shown', hash.replaceAll(/[0-9]/g, 'a'))).stderr).toMatch(
-    /the changes are no longer those of the dry run/,
+    /the changes are no longer those of the preview/,
   );
   expect(await apply(text, '--shown', hash)).toMatchObject({ code: 0 });
   const plans = [...served.store.load().plans.values()].filter(

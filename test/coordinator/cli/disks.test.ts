@@ -75,7 +75,7 @@ test('nothing is declared without consent to the formatting', async () => {
   });
   const shown = /--shown \w+/.exec(stdout)?.[0];
   expect((await mortar(`disk add gluster1:nvme0n1 ${shown}`)).stderr).toContain(
-    'no longer those of the dry run',
+    'no longer those of the preview',
   );
   expect(await declared()).toBeNull();
   expect((await mortar(`disk add gluster1:sde ${shown}`)).code).toBe(0);

@@ -118,7 +118,7 @@ test('what another operator has declared since a dry run is not taken back in si
   const refused = await apply('"g1", "mine"', '--shown', hash);
   expect(refused).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('no longer those of the dry run'),
+    stderr: expect.stringContaining('no longer those of the preview'),
   });
   expect(served.store.load().declaration?.cluster.servers[0]?.aliases).toEqual(['g1', 'theirs']);
 });

@@ -1,63 +1,66 @@
 // Applies a cluster.toml: choose or edit it, see its changes, confirm its removals, apply it.
 
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { decodeText } from '../../../../shared/lib/decode-text.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { describeTooLarge, inputLimits } from '../../../../shared/lib/input-limits.ts';
 import type { ClusterFileView, DeclarationPreviewView } from '../../../api/views/declaration-view.ts';
 import { ask, asRefusal, change, Refusal } from '../../client/client.ts';
 import { questions } from '../../client/questions.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { type Form, useForm } from '../../client/use-form.ts';
 import { Badge } from '../elements/badge.tsx';
 import { Refusals, StepList } from '../elements/text.tsx';
-import { Action } from '../forms/action.tsx';
+import { Action, useAttempt } from '../forms/action.tsx';
 import { Checkboxes } from '../forms/controls.tsx';
+import { Control, FormFields } from '../forms/form.tsx';
 import { Risks } from '../plans/risks.tsx';
 
 interface Shown {
+  readonly text: string;
   readonly answer: ClusterFileView | Refusal;
   /** The removals that were confirmed for this preview. */
   readonly remove: readonly string[];
 }
 
+const fields = {
+  text: { label: 'cluster.toml', kind: 'file', placeholder: 'Paste a cluster.toml here' },
+} as const;
+
 export function ClusterFile() {
-  const [text, setText] = useState('');
+  const form = useForm('cluster file', fields, { version: useAnswer(questions.declared()).version });
+  const { isBusy, attempt } = useAttempt();
   const [shown, setShown] = useState<Shown | null>(null);
-  const [result, setResult] = useState<string | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  /** Counts the edits. A preview of an older text does not count. */
-  const edits = useRef(0);
-
-  function edit(next: string): void {
-    edits.current += 1;
-    setText(next);
-    setShown(null);
-    setResult(null);
-  }
-
-  function finish(): void {
-    edit('');
-    setResult('Applied.');
-  }
+  const [result, setResult] = useState<{ text: string; sentence: string } | null>(null);
+  const { text } = form.values;
 
   async function load(read: () => Promise<string>): Promise<void> {
     try {
-      edit(await read());
+      const loaded = await read();
+      form.discard();
+      form.set('text', loaded);
     } catch (error) {
-      edit('');
-      setResult(messageOf(error));
+      setResult({ text, sentence: messageOf(error) });
     }
   }
 
-  async function look(remove: readonly string[]): Promise<void> {
-    const looked = edits.current;
-    setBusy(true);
-    const answer = await change('POST', '/v1/cluster/file', { text, remove }).catch(asRefusal);
-    setBusy(false);
-    if (looked === edits.current) setShown({ answer, remove });
+  const look = (remove: readonly string[]) =>
+    void attempt(async () => {
+      setResult(null);
+      setShown({
+        text,
+        remove,
+        answer: await change('POST', '/v1/cluster/file', { text, remove }).catch(asRefusal),
+      });
+    });
+
+  function finish(): void {
+    setShown(null);
+    setResult({ text: '', sentence: 'Applied.' });
   }
 
   return (
-    <div class="cluster-file">
+    <FormFields form={form} layout="own" class="cluster-file">
       <p class="actions">
         <input
           type="file"
@@ -72,34 +75,26 @@ export function ClusterFile() {
           Load the existing cluster
         </button>
       </p>
-      <textarea
-        aria-label="cluster.toml"
-        placeholder="Paste a cluster.toml here"
-        rows={text === '' ? 3 : 16}
-        spellcheck={false}
-        wrap="off"
-        value={text}
-        onInput={({ currentTarget }) => edit(currentTarget.value)}
-      />
+      <Control form={form} name="text" isUnlabelled />
       <p class="actions">
-        <button type="button" disabled={text.trim() === '' || isBusy} onClick={() => void look([])}>
+        <button type="button" disabled={text.trim() === '' || isBusy} onClick={() => look([])}>
           Preview changes
         </button>
-        {result !== null && <span role="status">{result}</span>}
+        {result?.text === text && <span role="status">{result.sentence}</span>}
       </p>
-      {shown !== null && <Preview {...shown} onRemove={(remove) => void look(remove)} onDone={finish} />}
-    </div>
+      {shown?.text === text && <Preview {...shown} form={form} onRemove={look} onDone={finish} />}
+    </FormFields>
   );
 }
 
 interface PreviewProps extends Shown {
+  readonly form: Form;
   readonly onRemove: (remove: readonly string[]) => void;
   readonly onDone: () => void;
 }
 
-function Preview({ answer, remove, onRemove, onDone }: PreviewProps) {
-  if (answer instanceof Refusal)
-    return <Refusals of={answer.reasons.length === 0 ? [answer.message] : answer.reasons} />;
+function Preview({ answer, remove, form, onRemove, onDone }: PreviewProps) {
+  if (answer instanceof Refusal) return <Refusals of={answer.reasons} />;
   const { warning, cluster, preview } = answer;
   const body = { cluster, remove, shown: preview.hash };
   return (
@@ -109,7 +104,14 @@ function Preview({ answer, remove, onRemove, onDone }: PreviewProps) {
       <Risks of={preview.risks} />
       {isPossible(preview) && (
         <p class="actions">
-          <Action method="PUT" path="/v1/cluster/declared" body={body} weight="main" onDone={onDone}>
+          <Action
+            method="PUT"
+            path="/v1/cluster/declared"
+            body={body}
+            weight="main"
+            form={form}
+            onDone={onDone}
+          >
             Apply
           </Action>
         </p>

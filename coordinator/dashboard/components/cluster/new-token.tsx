@@ -3,8 +3,9 @@ import { useState } from 'preact/hooks';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import { type AccessRole, accessRoles } from '../../../../shared/model/access-roles.ts';
 import type { NewTokenView } from '../../../api/views/token-view.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Action } from '../forms/action.tsx';
-import { Select } from '../forms/controls.tsx';
+import { FormFields } from '../forms/form.tsx';
 
 const lifetimes: Readonly<Record<string, number>> = {
   '1 day': 1,
@@ -13,35 +14,25 @@ const lifetimes: Readonly<Record<string, number>> = {
   '5 years': 1_825,
 };
 
+const fields = {
+  name: { label: 'Name of the token', placeholder: 'Name, such as prometheus', isRequired: true },
+  role: { label: 'Role', choices: accessRoles, initial: 'viewer' },
+  lifetime: { label: 'Lifetime', choices: Object.keys(lifetimes), initial: '1 year' },
+};
+
 export function NewToken() {
-  const [name, setName] = useState('');
-  const [role, setRole] = useState<AccessRole>('viewer');
-  const [lifetime, setLifetime] = useState('1 year');
+  const form = useForm('token', fields, { isNew: true });
   const [made, setMade] = useState<NewTokenView | null>(null);
+  const { name, role, lifetime } = form.values;
+  const lifeSeconds = ((lifetimes[lifetime] ?? 1) * dayMs) / 1_000;
+  const body = { name: name.trim(), role: role as AccessRole, lifeSeconds };
   return (
     <>
-      <p class="actions">
-        <input
-          aria-label="Name of the token"
-          placeholder="Name, such as prometheus"
-          maxLength={64}
-          value={name}
-          onInput={({ currentTarget }) => setName(currentTarget.value)}
-        />
-        <Select label="Role" value={role} choices={accessRoles} onChange={setRole} />
-        <Select label="Lifetime" value={lifetime} choices={Object.keys(lifetimes)} onChange={setLifetime} />
-        <Action
-          path="/v1/tokens"
-          body={{ name: name.trim(), role, lifeSeconds: ((lifetimes[lifetime] ?? 1) * dayMs) / 1_000 }}
-          needs="admin"
-          onDone={(token) => {
-            setMade(token);
-            setName('');
-          }}
-        >
+      <FormFields form={form} layout="line">
+        <Action path="/v1/tokens" body={body} needs="admin" form={form} onDone={setMade}>
           Create API token
         </Action>
-      </p>
+      </FormFields>
       <p class="fine">viewer: read. operator: also change the cluster. admin: also manage access.</p>
       {made !== null && (
         <div class="made">

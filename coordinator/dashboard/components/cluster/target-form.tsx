@@ -1,33 +1,13 @@
 // Adds or changes a notification target. Its secrets are never shown: an empty field keeps the stored one.
-import { useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import type { ShownTarget } from '../../../api/views/notification-view.ts';
-import {
-  allEvents,
-  draftOf,
-  emptyDraft,
-  eventLabels,
-  settingsIn,
-  type TargetDraft,
-} from '../../client/target-draft.ts';
+import { questions } from '../../client/questions.ts';
+import { draftOf, emptyDraft, eventLabels, settingsIn, type TargetDraft } from '../../client/target-draft.ts';
+import { useAnswer } from '../../client/use-answer.ts';
+import { type Field, type Form, useForm } from '../../client/use-form.ts';
+import { Answered } from '../elements/answered.tsx';
 import { Action } from '../forms/action.tsx';
-import { Checkboxes } from '../forms/controls.tsx';
-import { ChoiceField, TextField } from '../forms/field.tsx';
-
-interface Props {
-  /** The target to change. Null to add one. */
-  readonly existing: { readonly name: string; readonly settings: ShownTarget } | null;
-  readonly onClose: () => void;
-}
-
-type DraftText = Exclude<keyof TargetDraft, 'kind' | 'severity' | 'events' | 'tls'>;
-
-interface PartProps {
-  readonly draft: TargetDraft;
-  readonly existing: Props['existing'];
-  readonly set: (changes: Partial<TargetDraft>) => void;
-  /** Returns the properties of a field that edits this text of the draft. */
-  readonly bind: (key: DraftText) => { value: string; onInput: (text: string) => void };
-}
+import { CloseButton, FormFields } from '../forms/form.tsx';
 
 const kinds = {
   chat: 'Chat (Slack, Mattermost …)',
@@ -39,108 +19,90 @@ const kinds = {
 const severities = { critical: 'critical only', warning: 'warning and critical', info: 'all' };
 const encryptions = { starttls: 'STARTTLS', always: 'TLS', never: 'none' };
 
-export function TargetForm({ existing, onClose }: Props) {
-  const [name, setName] = useState(existing?.name ?? '');
-  const [draft, setDraft] = useState(existing === null ? emptyDraft : draftOf(existing.settings));
-  const set = (changes: Partial<TargetDraft>) => setDraft({ ...draft, ...changes });
-  const bind = (key: DraftText) => ({ value: draft[key], onInput: (text: string) => set({ [key]: text }) });
-  const part = { draft, existing, set, bind };
+type Name = keyof TargetDraft | 'name';
+
+/** `stored` is null for a new target. */
+function fieldsFor(
+  { kind, tls }: Partial<Record<Name, string>>,
+  stored: ShownTarget | null,
+): Record<Name, Field> {
+  const ofEmail = { isHidden: kind !== 'email' };
+  return {
+    name: {
+      label: 'Name',
+      hint: 'Lower-case letters, digits and “-”',
+      isRequired: true,
+      isHidden: stored !== null,
+    },
+    kind: { label: 'Type', choices: kinds, isHidden: stored !== null },
+    url: {
+      label: 'URL',
+      kind: stored === null ? 'unstored' : 'secret',
+      hint: 'Stored as a secret, because its path often grants access',
+      placeholder: stored === null ? 'https://chat.example.org/hooks/…' : 'unchanged',
+      isHidden: kind === 'email',
+    },
+    secret: {
+      label: 'Signing secret',
+      kind: 'secret',
+      hint: 'Optional. To create one: openssl rand -base64 32',
+      placeholder: stored?.webhook?.isSigned ? 'unchanged' : 'none',
+      isHidden: kind !== 'webhook',
+    },
+    to: { label: 'Recipients', hint: 'Separated by commas', placeholder: 'storage@example.org', ...ofEmail },
+    from: { label: 'Sender', placeholder: 'mortar@example.org', ...ofEmail },
+    host: { label: 'Mail server', placeholder: 'mail.example.org', ...ofEmail },
+    tls: { label: 'Encryption', choices: encryptions, ...ofEmail },
+    port: { label: 'Port', placeholder: tls === 'always' ? '465' : '587', ...ofEmail },
+    user: { label: 'User', placeholder: 'none', ...ofEmail },
+    password: {
+      label: 'Password',
+      kind: 'secret',
+      placeholder: stored?.email?.hasPassword ? 'unchanged' : 'none',
+      ...ofEmail,
+    },
+    severity: { label: 'Findings', choices: severities },
+    codes: { label: 'Only these findings', hint: 'Optional codes, separated by commas', placeholder: 'all' },
+    events: { label: 'Events', kind: 'several', choices: eventLabels },
+  };
+}
+
+export function NewTarget({ onClose }: { onClose: () => void }) {
+  const fields = (values: Partial<Record<Name, string>>) => fieldsFor(values, null);
+  const form = useForm('new target', fields, { present: emptyDraft, isNew: true });
+  return <TargetForm form={form} title="Add notification target" onClose={onClose} />;
+}
+
+export function ChangeTarget({ name, onClose }: { name: string; onClose: () => void }) {
+  const answer = useAnswer(questions.notificationTarget(name));
+  const { value, version, refusal } = answer;
+  const fields = (values: Partial<Record<Name, string>>) => fieldsFor(values, value ?? {});
+  const form = useForm(`target ${name}`, fields, { present: { ...draftOf(value ?? {}), name }, version });
+  useLayoutEffect(() => {
+    if (value !== null) form.open();
+  }, [value !== null]);
+  // The form of a target that was removed stays, and saving it is refused.
+  if (form.isOpen) return <TargetForm form={form} title={`Change ${name}`} onClose={onClose} />;
+  return refusal?.status === 404 ? null : <Answered to={answer}>{() => null}</Answered>;
+}
+
+function TargetForm({ form, title, onClose }: { form: Form<Name>; title: string; onClose: () => void }) {
   return (
-    <form class="entries" onSubmit={(event) => event.preventDefault()}>
-      <h2>{existing === null ? 'Add notification target' : `Change ${existing.name}`}</h2>
-      {existing === null && (
-        <>
-          <TextField label="Name" hint="Lower-case letters, digits and “-”" value={name} onInput={setName} />
-          <ChoiceField label="Type" value={draft.kind} choices={kinds} onChange={(kind) => set({ kind })} />
-        </>
-      )}
-      {draft.kind === 'email' ? <EmailFields {...part} /> : <WebhookFields {...part} />}
-      <ChoiceField
-        label="Findings"
-        value={draft.severity}
-        choices={severities}
-        onChange={(severity) => set({ severity })}
-      />
-      <TextField
-        label="Only these findings"
-        hint="Optional codes, separated by commas"
-        placeholder="all"
-        {...bind('codes')}
-      />
-      <Checkboxes
-        legend="Events"
-        choices={allEvents}
-        textOf={(event) => eventLabels[event]}
-        chosen={draft.events}
-        onChange={(events) => set({ events })}
-      />
+    <FormFields form={form} title={title} class="entries opened">
       <p class="actions">
         <Action
           method="PUT"
-          path={`/v1/notifications/${encodeURIComponent(name.trim() || '-')}`}
-          body={settingsIn(draft)}
+          path={`/v1/notifications/${encodeURIComponent(form.values.name.trim())}`}
+          body={settingsIn(form.values as TargetDraft)}
           needs="admin"
           weight="main"
+          form={form}
           onDone={onClose}
         >
           Save target
         </Action>
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
+        <CloseButton form={form} onClose={onClose} />
       </p>
-    </form>
-  );
-}
-
-function WebhookFields({ draft, existing, bind }: PartProps) {
-  return (
-    <>
-      <TextField
-        label="URL"
-        hint="Stored as a secret, because its path often grants access"
-        isSecret={existing !== null}
-        placeholder={existing === null ? 'https://chat.example.org/hooks/…' : 'unchanged'}
-        {...bind('url')}
-      />
-      {draft.kind === 'webhook' && (
-        <TextField
-          label="Signing secret"
-          hint="Optional. To create one: openssl rand -base64 32"
-          isSecret
-          placeholder={existing?.settings.webhook?.isSigned ? 'unchanged' : 'none'}
-          {...bind('secret')}
-        />
-      )}
-    </>
-  );
-}
-
-function EmailFields({ draft, existing, set, bind }: PartProps) {
-  return (
-    <>
-      <TextField
-        label="Recipients"
-        hint="Separated by commas"
-        placeholder="storage@example.org"
-        {...bind('to')}
-      />
-      <TextField label="Sender" placeholder="mortar@example.org" {...bind('from')} />
-      <TextField label="Mail server" placeholder="mail.example.org" {...bind('host')} />
-      <ChoiceField
-        label="Encryption"
-        value={draft.tls}
-        choices={encryptions}
-        onChange={(tls) => set({ tls })}
-      />
-      <TextField label="Port" placeholder={draft.tls === 'always' ? '465' : '587'} {...bind('port')} />
-      <TextField label="User" placeholder="none" {...bind('user')} />
-      <TextField
-        label="Password"
-        isSecret
-        placeholder={existing?.settings.email?.hasPassword ? 'unchanged' : 'none'}
-        {...bind('password')}
-      />
-    </>
+    </FormFields>
   );
 }

@@ -8,7 +8,7 @@ interface Props<T> {
   readonly children: (value: T, at: number) => ComponentChildren;
 }
 
-/** Renders the data as soon as it is available. If a later request fails, the old data stays, and the banner reports the problem. */
+/** Renders the data as soon as it is available. If a later request fails, the old data stays, and the frame says that it is out of date. */
 export function Answered<T>({ to: { value, refusal, at }, children }: Props<T>) {
   if (value !== null) return <>{children(value, at)}</>;
   if (refusal === null) return <p class="loading">Loading …</p>;

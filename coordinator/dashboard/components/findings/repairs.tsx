@@ -5,8 +5,9 @@ import type { ListedFinding } from '../../../../shared/model/findings/finding.ts
 import { useMay } from '../../client/caller.ts';
 import { repairsOf } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Action } from '../forms/action.tsx';
-import { ReasonInput, Select } from '../forms/controls.tsx';
+import { FormFields, reasonField } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 import { AddDisksButton } from '../servers/add-disks.tsx';
 
@@ -36,33 +37,31 @@ export function Repairs({ finding, hasPlan }: Props) {
   );
 }
 
-const durations = { 'an hour': hourMs, 'a day': dayMs, 'a week': 7 * dayMs, 'a month': 30 * dayMs };
-type Duration = keyof typeof durations;
-const durationNames = Object.keys(durations) as Duration[];
+const durations: Readonly<Record<string, number>> = {
+  'for an hour': hourMs,
+  'for a day': dayMs,
+  'for a week': 7 * dayMs,
+  'for a month': 30 * dayMs,
+};
+const muteFields = {
+  duration: { label: 'Duration', choices: Object.keys(durations), initial: 'for a day' },
+  reason: reasonField('Reason'),
+};
 
 /** A muted finding no longer affects the health, and causes no notifications. */
 function MuteForm({ finding: { code, subject } }: { finding: ListedFinding }) {
-  const [duration, setDuration] = useState<Duration>('a day');
-  const [reason, setReason] = useState('');
+  const form = useForm(`mute ${code} ${subject}`, muteFields, { isNew: true });
+  const [isOpen, setOpen] = useState(form.isOpen);
+  const { duration, reason } = form.values;
+  const body = { subject, forMs: durations[duration] ?? dayMs, reason: reason.trim() || undefined };
   return (
-    <details class="mute">
+    <details class="mute" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>Mute</summary>
-      <p class="actions">
-        <Select
-          label="Duration"
-          value={duration}
-          choices={durationNames}
-          prefix="for "
-          onChange={setDuration}
-        />
-        <ReasonInput label="Reason" maxLength={1000} value={reason} onInput={setReason} />
-        <Action
-          path={`/v1/findings/${code}/mute`}
-          body={{ subject, forMs: durations[duration], ...(reason !== '' && { reason }) }}
-        >
+      <FormFields form={form} layout="line">
+        <Action path={`/v1/findings/${code}/mute`} body={body} form={form}>
           Mute this finding
         </Action>
-      </p>
+      </FormFields>
     </details>
   );
 }

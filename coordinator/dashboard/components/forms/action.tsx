@@ -6,6 +6,8 @@ import type { AnswerOf, BodyOf, ChangeMethod, PathOf } from '../../../api/contra
 import { useMay } from '../../client/caller.ts';
 import { asRefusal, change } from '../../client/client.ts';
 import { mostRows, save } from '../../client/csv.ts';
+import { renewVersions } from '../../client/use-answer.ts';
+import type { Form } from '../../client/use-form.ts';
 
 interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
   /** Default: POST. */
@@ -19,6 +21,8 @@ interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
   readonly question?: string;
   /** Whether something else must be done first. */
   readonly isDisabled?: boolean;
+  /** The form that it submits, also on Enter, with its precondition. */
+  readonly form?: Form | undefined;
   /** Receives the response. */
   readonly onDone?: (answer: NoInfer<AnswerOf<M, Path>>) => void;
   readonly children: ComponentChildren;
@@ -36,10 +40,11 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   weight,
   question,
   isDisabled = false,
+  form,
   onDone,
   children,
 }: Props<M, Path> & NoInfer<WithBody<BodyOf<M, Path>>>) {
-  const { isBusy, alert, setProblem, attempt } = useAttempt();
+  const { isBusy, alert, setProblem, attempt } = useAttempt(form);
   const [isOpen, setOpen] = useState(false);
   // The reason was about another request.
   useEffect(() => setProblem(null), [path, JSON.stringify(body)]);
@@ -48,7 +53,8 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   function act(): void {
     setOpen(false);
     void attempt(async () => {
-      const answer = await change(method, path, body as BodyOf<M, Path>);
+      const answer = await change(method, path, body as BodyOf<M, Path>, form?.headers);
+      await form?.finish();
       onDone?.(answer);
     });
   }
@@ -68,7 +74,7 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   return (
     <span class="action">
       <button
-        type="button"
+        {...submitting(form)}
         class={weight}
         disabled={isBusy || isDisabled}
         onClick={() => (question === undefined ? act() : setOpen(true))}
@@ -125,27 +131,38 @@ export function CsvButton({ name, rows }: CsvProps) {
   );
 }
 
-/** The state of a button whose work may be refused. `alert` shows the problem of the last attempt. */
-export function useAttempt() {
-  const [problem, setProblem] = useState<string | null>(null);
+/** The attributes of the button that Enter presses in `form`, or of an ordinary one. */
+export function submitting(form: Form | undefined) {
+  return form === undefined ? ({ type: 'button' } as const) : ({ type: 'submit', form: form.id } as const);
+}
+
+/** The state of a button whose work may be refused. `alert` shows the problems of the last attempt that are not at a field of `form`. */
+export function useAttempt(form?: Form) {
+  const [own, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
 
   async function attempt(work: () => Promise<void>): Promise<void> {
+    if (form?.check() === false) return;
     setBusy(true);
     setProblem(null);
     try {
       await work();
     } catch (error) {
-      setProblem(asRefusal(error).message);
+      const { message, status } = asRefusal(error);
+      if (form === undefined) setProblem(message);
+      else form.refuse([message]);
+      // The form then shows what was changed meanwhile.
+      if (status === 409) void renewVersions();
     } finally {
       setBusy(false);
     }
   }
 
-  const alert = problem !== null && (
+  const problem = own ?? form?.problems.rest.join(' ');
+  const alert = problem ? (
     <span class="refusal" role="alert">
       {problem}
     </span>
-  );
+  ) : null;
   return { isBusy, alert, setProblem, attempt };
 }

@@ -1,6 +1,6 @@
 // The controls of forms and filters. `label` is for those without a visible one.
 
-export interface SelectProps<T extends string> {
+interface SelectProps<T extends string> {
   readonly id?: string;
   readonly label?: string;
   readonly value: T;
@@ -8,15 +8,23 @@ export interface SelectProps<T extends string> {
   readonly choices: readonly T[] | Readonly<Record<T, string>>;
   /** Stands before each text. */
   readonly prefix?: string;
+  readonly disabled?: boolean;
   readonly onChange: (value: T) => void;
 }
 
-export function Select<T extends string>({ id, label, value, choices, prefix, onChange }: SelectProps<T>) {
+export function Select<T extends string>({
+  label,
+  value,
+  choices,
+  prefix,
+  onChange,
+  ...attributes
+}: SelectProps<T>) {
   const options = Array.isArray(choices) ? choices.map((each: T) => [each, each]) : Object.entries(choices);
   return (
     <select
-      id={id}
       aria-label={label}
+      {...attributes}
       value={value}
       onChange={({ currentTarget }) => onChange(currentTarget.value as T)}
     >
@@ -27,25 +35,6 @@ export function Select<T extends string>({ id, label, value, choices, prefix, on
         </option>
       ))}
     </select>
-  );
-}
-
-interface ReasonProps {
-  readonly label: string;
-  readonly maxLength?: number;
-  readonly value: string;
-  readonly onInput: (text: string) => void;
-}
-
-export function ReasonInput({ label, maxLength = 500, value, onInput }: ReasonProps) {
-  return (
-    <input
-      aria-label={label}
-      placeholder="Reason (visible to others)"
-      maxLength={maxLength}
-      value={value}
-      onInput={({ currentTarget }) => onInput(currentTarget.value)}
-    />
   );
 }
 

@@ -1,8 +1,9 @@
 // The heading of a list, with the button that adds to it. The form opens between the heading and the list.
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { AccessRole } from '../../../../shared/model/access-roles.ts';
 import { useMay } from '../../client/caller.ts';
+import { useOpen } from '../../client/drafts.ts';
 import { Title } from '../elements/headings.tsx';
 
 interface Props {
@@ -17,14 +18,15 @@ interface Props {
 }
 
 export function ListTitle({ text, label, needs, form, children }: Props) {
-  /** Null until the first use, so that a new screen does not take the focus. */
-  const [isOpen, setOpen] = useState<boolean | null>(null);
+  const [isOpen, setOpen] = useOpen(label);
+  /** A new screen does not take the focus. */
+  const wasOpen = useRef(isOpen);
   const button = useRef<HTMLButtonElement>(null);
   const opened = useRef<HTMLDivElement>(null);
   const isPermitted = useMay(needs);
   useLayoutEffect(() => {
-    if (isOpen === true) opened.current?.querySelector('input')?.focus();
-    if (isOpen === false) button.current?.focus();
+    if (isOpen !== wasOpen.current) (opened.current?.querySelector('input') ?? button.current)?.focus();
+    wasOpen.current = isOpen;
   }, [isOpen]);
   return (
     <>
@@ -38,7 +40,7 @@ export function ListTitle({ text, label, needs, form, children }: Props) {
           )}
         </div>
       </Title>
-      {isOpen && (
+      {isPermitted && isOpen && (
         <div class="opened" ref={opened}>
           {form(() => setOpen(false))}
         </div>

@@ -1,59 +1,50 @@
 // The choices of a repair. Each change needs a new preview, so the plan that is created is the one that was shown.
-import { useState } from 'preact/hooks';
 import { describeError } from '../../../../shared/lib/errors.ts';
 import type { ChoiceName, Guidance } from '../../../../shared/model/plan/repair.ts';
 import { typedChoices } from '../../../../shared/model/plan/typed-choices.ts';
-import { ChoiceField, TextField } from '../forms/field.tsx';
+import type { Field, Form } from '../../client/use-form.ts';
+import { submitting, useAttempt } from '../forms/action.tsx';
+import { FormFields } from '../forms/form.tsx';
 
-interface Props {
-  readonly choices: Guidance['choices'];
-  /** Why the coordinator has refused the last choices. */
-  readonly refusal: Error | null;
-  readonly onEdit: () => void;
-  /** Receives the fields for the request. */
-  readonly onChoose: (chosen: Record<string, unknown>) => void;
+export function choiceFields(choices: Guidance['choices']): Record<string, Field> {
+  return Object.fromEntries(
+    choices.map(({ name, offers }) => {
+      const { label, option } = typedChoices[name];
+      return [
+        name,
+        { label, keys: [`--${option}`], choices: offers.length === 0 ? undefined : ['', ...offers] },
+      ];
+    }),
+  );
 }
 
-export function ChoiceForm({ choices, refusal, onEdit, onChoose }: Props) {
-  const [texts, setTexts] = useState<Partial<Record<ChoiceName, string>>>({});
-  const [mistake, setMistake] = useState<string | null>(null);
-  if (choices.length === 0) return null;
+interface Props {
+  readonly form: Form;
+  /** Receives the fields for the request. Throws a Refusal. */
+  readonly onChoose: (chosen: Record<string, unknown>) => Promise<void>;
+}
 
-  function submit(event: Event): void {
-    event.preventDefault();
+export function ChoiceForm({ form, onChoose }: Props) {
+  const { isBusy, alert, attempt } = useAttempt(form);
+
+  function submit(): void {
     try {
-      const typed = choices.flatMap(({ name }) =>
-        texts[name] ? [[name, typedChoices[name].read(texts[name])]] : [],
-      );
-      setMistake(null);
-      onChoose(Object.fromEntries(typed));
+      const typed = Object.entries(form.values).filter(([, text]) => text !== '');
+      const chosen = typed.map(([name, text]) => [name, typedChoices[name as ChoiceName].read(text)]);
+      void attempt(() => onChoose(Object.fromEntries(chosen)));
     } catch (error) {
-      setMistake(describeError(error));
+      form.refuse([describeError(error)]);
     }
   }
 
   return (
-    <form class="guidance" onSubmit={submit}>
-      {choices.map(({ name, offers }) => {
-        const field = { label: typedChoices[name].label, value: texts[name] ?? '' };
-        const edit = (text: string): void => {
-          setTexts({ ...texts, [name]: text });
-          onEdit();
-        };
-        return offers.length === 0 ? (
-          <TextField key={name} {...field} onInput={edit} />
-        ) : (
-          <ChoiceField key={name} {...field} choices={['', ...offers]} onChange={edit} />
-        );
-      })}
-      {(mistake ?? refusal) !== null && (
-        <p class="refusal" role="alert">
-          {mistake ?? refusal?.message}
-        </p>
-      )}
+    <FormFields form={form} layout="rows">
       <p class="actions">
-        <button type="submit">Update preview</button>
+        <button {...submitting(form)} disabled={isBusy} onClick={submit}>
+          Update preview
+        </button>
+        {alert}
       </p>
-    </form>
+    </FormFields>
   );
 }

@@ -5,58 +5,62 @@ import { isDeletion } from '../../../../shared/model/access-roles.ts';
 import { furtherReasons } from '../../../../shared/model/volume/volume-words.ts';
 import type { PreviewView } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { asRefusal, change, Refusal } from '../../client/client.ts';
+import { change } from '../../client/client.ts';
 import type { PlanChoice } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
+import { type Form, useForm } from '../../client/use-form.ts';
 import { Reasons, Sentence, StepList } from '../elements/text.tsx';
-import { Action } from '../forms/action.tsx';
-import { TextField } from '../forms/field.tsx';
+import { Action, submitting, useAttempt } from '../forms/action.tsx';
+import { FormFields } from '../forms/form.tsx';
 import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
-import { ChoiceForm } from './choice-form.tsx';
+import { ChoiceForm, choiceFields } from './choice-form.tsx';
 import { DetailTables } from './detail-tables.tsx';
 import { Waits } from './plan-actions.tsx';
 import { PlanEffect } from './plan-effect.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
 
-interface Shown {
-  readonly choice: PlanChoice;
-  /** Null while it is computed. */
-  readonly answer: PreviewView | Refusal | null;
+interface Props {
+  readonly choices: readonly PlanChoice[];
+  /** The form whose values the choices have. Enter previews the first one. */
+  readonly form?: Form;
+  readonly onCreated?: () => void;
 }
 
-export function PlanPreview({ choices }: { choices: readonly PlanChoice[] }) {
-  const [shown, setShown] = useState<Shown | null>(null);
+export function PlanPreview({ choices, form, onCreated }: Props) {
+  const { isBusy, alert, attempt } = useAttempt(form);
+  const [last, setLast] = useState<{ choice: PlanChoice; first: PreviewView; typed: string } | null>(null);
   if (!useMay('operator') || choices.length === 0) return null;
+  const typed = JSON.stringify(form?.values ?? {});
+  // An edit ends the preview.
+  const shown = last?.typed === typed ? last : null;
 
   async function look(choice: PlanChoice): Promise<void> {
-    setShown({ choice, answer: null });
-    const answer = await change('POST', choice.path, choice.wanted).catch(asRefusal);
-    setShown({ choice, answer });
+    setLast(null);
+    setLast({ choice, typed, first: await change('POST', choice.path, choice.wanted) });
+  }
+
+  function finish(): void {
+    form?.discard();
+    onCreated?.();
   }
 
   return (
     <div class="preview">
       {choices.map((choice) => (
         <button
-          type="button"
+          {...submitting(form)}
           key={choice.label}
-          disabled={shown?.answer === null}
+          disabled={isBusy}
           aria-expanded={shown?.choice.label === choice.label}
-          onClick={() => void look(choice)}
+          onClick={() => void attempt(() => look(choice))}
         >
           {choice.label}
         </button>
       ))}
-      {shown?.answer instanceof Refusal && (
-        <p class="refusal" role="alert">
-          {shown.answer.message}
-        </p>
-      )}
-      {shown !== null && shown.answer !== null && !(shown.answer instanceof Refusal) && (
-        <PreviewCard choice={shown.choice} first={shown.answer} onClose={() => setShown(null)} />
-      )}
+      {alert}
+      {shown !== null && <PreviewCard {...shown} onCreated={finish} onClose={() => setLast(null)} />}
     </div>
   );
 }
@@ -65,23 +69,29 @@ interface CardProps {
   readonly choice: PlanChoice;
   /** The preview before any choice of a repair. */
   readonly first: PreviewView;
+  readonly onCreated: () => void;
   readonly onClose: () => void;
 }
 
-function PreviewCard({ choice, first, onClose }: CardProps) {
+function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
   const { path } = choice;
-  const [{ wanted, preview }, setLatest] = useState({ wanted: choice.wanted, preview: first });
-  const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const [isOutdated, setOutdated] = useState(false);
-  const [typed, setTyped] = useState('');
+  const [{ wanted, preview, typed }, setLatest] = useState({
+    wanted: choice.wanted,
+    preview: first,
+    typed: '{}',
+  });
+  const open = preview.guidance?.choices.filter(({ name }) => !(name in choice.wanted)) ?? [];
+  const key = `${path} ${JSON.stringify(choice.wanted)}`;
+  const form = useForm(`choices ${key}`, choiceFields(open));
+  const isOutdated = JSON.stringify(form.edits) !== typed;
+  const confirmation = useForm(`confirm ${key}`, {
+    confirm: { label: `Type ${preview.decision.volume} to confirm` },
+  });
   const needsName = 'goal' in wanted && isDeletion(wanted.goal);
 
   async function choose(chosen: Record<string, unknown>): Promise<void> {
     const body = { ...choice.wanted, ...chosen };
-    const answer = await change('POST', path, body).catch(asRefusal);
-    setRefusal(answer instanceof Refusal ? answer : null);
-    setOutdated(answer instanceof Refusal);
-    if (!(answer instanceof Refusal)) setLatest({ wanted: body, preview: answer });
+    setLatest({ wanted: body, preview: await change('POST', path, body), typed: JSON.stringify(form.edits) });
   }
 
   const { decision, timeToFull, descriptions, guidance } = preview;
@@ -94,12 +104,7 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
     <article class="preview-card">
       <Sentence text={decision.sentence} />
       <DetailTables of={guidance?.details} />
-      <ChoiceForm
-        choices={guidance?.choices.filter(({ name }) => !(name in choice.wanted)) ?? []}
-        refusal={refusal}
-        onEdit={() => setOutdated(true)}
-        onChoose={(chosen) => void choose(chosen)}
-      />
+      {open.length > 0 && <ChoiceForm form={form} onChoose={choose} />}
       {plan === null ? (
         <Reasons of={furtherReasons(decision)} isLinked />
       ) : (
@@ -118,21 +123,35 @@ function PreviewCard({ choice, first, onClose }: CardProps) {
       <Stakes of={plan?.stakes} />
       <Risks of={plan?.risks} />
       {plan !== null && <Waits of={preview.waits} />}
-      {plan !== null && needsName && (
-        <TextField label={`Type ${decision.volume} to confirm`} value={typed} onInput={setTyped} />
-      )}
+      {plan !== null && needsName && <FormFields form={confirmation} layout="rows" />}
       <p class="actions">
         {plan !== null && (
           <Action
             path={path}
-            body={{ ...wanted, propose: true, ...(needsName && { confirm: typed.trim() }) }}
+            body={{
+              ...wanted,
+              propose: true,
+              ...(needsName && { confirm: confirmation.values.confirm.trim() }),
+            }}
             weight="main"
-            onDone={({ proposed }) => location.assign(linkTo('plans', proposed?.id ?? null))}
+            form={needsName ? confirmation : undefined}
+            onDone={({ proposed }) => {
+              form.discard();
+              onCreated();
+              location.assign(linkTo('plans', proposed?.id ?? null));
+            }}
           >
             Create plan
           </Action>
         )}
-        <button type="button" onClick={onClose}>
+        <button
+          type="button"
+          onClick={() => {
+            form.discard();
+            confirmation.discard();
+            onClose();
+          }}
+        >
           Close
         </button>
         {plan !== null && <small>It starts after its approval.</small>}

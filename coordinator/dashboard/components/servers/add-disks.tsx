@@ -1,12 +1,13 @@
 // Turns blank disks into slots, after a preview that names each disk that is formatted.
-import { useEffect, useState } from 'preact/hooks';
-import type { BodyOf } from '../../../api/contract.ts';
-import type { AddedDisksView } from '../../../api/views/disk-view.ts';
-import { asRefusal, change, Refusal } from '../../client/client.ts';
+import { useState } from 'preact/hooks';
+import { change } from '../../client/client.ts';
+import { useOpen } from '../../client/drafts.ts';
+import { useForm } from '../../client/use-form.ts';
+import { usePreview } from '../../client/use-preview.ts';
 import { DeclaredChanges } from '../cluster/cluster-file.tsx';
 import { Refusals } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
-import { TextField } from '../forms/field.tsx';
+import { CloseButton, FormFields } from '../forms/form.tsx';
 import { Risks } from '../plans/risks.tsx';
 
 interface Props {
@@ -16,11 +17,8 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A preview waits for a pause in the typing. */
-const typingMs = 300;
-
 export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useOpen(`disks ${disks}`);
   return (
     <div class="preview">
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
@@ -32,7 +30,12 @@ export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
 }
 
 export function AddDisks({ disks, onAdded, onClose }: Props) {
-  const [mount, setMount] = useState('');
+  // Two disks of a server cannot have the same mount point.
+  const isHidden = new Set(disks.map((disk) => disk.split(':')[0])).size < disks.length;
+  const form = useForm(`disks ${disks}`, {
+    mount: { label: 'Mount point', placeholder: 'automatic', isHidden },
+  });
+  const mount = form.values.mount.trim();
   const [isDone, setDone] = useState(false);
   const wanted = {
     disks: disks.map((disk) => {
@@ -40,10 +43,9 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
       return { server: disk.slice(0, at), device: disk.slice(at + 1), ...(mount !== '' && { mount }) };
     }),
   };
-  // Two disks of a server cannot have the same mount point.
-  const isOneEach = new Set(wanted.disks.map(({ server }) => server)).size === disks.length;
-  const answer = usePreview(wanted);
-  const preview = isDone || answer instanceof Refusal ? null : answer;
+  const preview = usePreview(form, isDone ? null : JSON.stringify(wanted), () =>
+    change('POST', '/v1/disks/preview', wanted),
+  );
   return (
     <article class="preview-card" ref={reveal}>
       <strong>Add {disks.join(', ')}</strong>
@@ -53,11 +55,9 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
           <code>mortar export</code>
         </p>
       ) : (
-        isOneEach && (
-          <TextField label="Mount point" placeholder="automatic" value={mount} onInput={setMount} />
-        )
+        <FormFields form={form} layout="rows" />
       )}
-      {answer instanceof Refusal && <Refusals of={[answer.message]} />}
+      {preview === null && form.problems.rest.length > 0 && <Refusals of={form.problems.rest} />}
       {preview !== null && <DeclaredChanges preview={preview} />}
       <Risks of={preview?.risks} />
       <p class="actions">
@@ -66,6 +66,7 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
             path="/v1/disks"
             body={{ ...wanted, shown: preview.hash }}
             weight="grave"
+            form={form}
             onDone={() => {
               setDone(true);
               onAdded?.();
@@ -74,9 +75,7 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
             Format and add
           </Action>
         )}
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
+        <CloseButton form={form} onClose={onClose} />
       </p>
     </article>
   );
@@ -85,22 +84,4 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
 /** The card can be far from its button in a long table. */
 function reveal(card: HTMLElement | null): void {
   card?.scrollIntoView({ block: 'nearest' });
-}
-
-/** Null until the answer to exactly this request has arrived. */
-function usePreview(wanted: BodyOf<'POST', '/v1/disks/preview'>): AddedDisksView | Refusal | null {
-  const request = JSON.stringify(wanted);
-  const [last, setLast] = useState<{ request: string; answer: AddedDisksView | Refusal } | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    const timer = setTimeout(async () => {
-      const answer = await change('POST', '/v1/disks/preview', wanted).catch(asRefusal);
-      if (isCurrent) setLast({ request, answer });
-    }, typingMs);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [request]);
-  return last?.request === request ? last.answer : null;
 }

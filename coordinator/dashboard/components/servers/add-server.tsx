@@ -2,8 +2,11 @@
 import { useState } from 'preact/hooks';
 import { shellWord } from '../../../../shared/lib/shell-word.ts';
 import type { NewJoinTokenView } from '../../../api/views/join-token-view.ts';
+import { numberIn } from '../../client/exact-values.ts';
 import { linkTo } from '../../client/route.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Action } from '../forms/action.tsx';
+import { FormFields } from '../forms/form.tsx';
 
 export function AddServer({ onClose }: { onClose: () => void }) {
   return (
@@ -32,31 +35,26 @@ export function AddServer({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** The maximum of the API. */
-const mostUses = 1_000;
-
 /** The text of a token is shown only once. */
 export function NewJoinToken() {
   const [made, setMade] = useState<NewJoinTokenView | null>(null);
-  const [uses, setUses] = useState('1');
+  const form = useForm('join token', { uses: { label: 'Servers', initial: '1', isRequired: true } });
   return (
     <>
-      <p class="actions">
-        <label>
-          Servers{' '}
-          <input
-            type="number"
-            min={1}
-            max={mostUses}
-            value={uses}
-            onInput={({ currentTarget }) => setUses(currentTarget.value)}
-          />
-        </label>
-        <Action path="/v1/join-tokens" body={{ uses: Number(uses) || 1 }} needs="admin" onDone={setMade}>
-          Create join token
-        </Action>
-        <small>valid for 1 hour</small>
-      </p>
+      <FormFields form={form} layout="rows">
+        <p class="actions">
+          <Action
+            path="/v1/join-tokens"
+            body={{ uses: numberIn(form.values.uses) }}
+            needs="admin"
+            form={form}
+            onDone={setMade}
+          >
+            Create join token
+          </Action>
+          <small>valid for 1 hour</small>
+        </p>
+      </FormFields>
       {made !== null && (
         <div class="made">
           <p>Run this command as root on each server. Copy it now: the token is not shown again.</p>

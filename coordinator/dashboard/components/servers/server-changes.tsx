@@ -1,14 +1,14 @@
 // The changes of a server: its maintenance, and its removal from the pool.
-import { useState } from 'preact/hooks';
 import type { ServerView } from '../../../api/views/server-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
 import { retirePlanFor } from '../../client/repairs.ts';
 import { useAnswer } from '../../client/use-answer.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Section } from '../elements/headings.tsx';
 import { Reasons } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
-import { ReasonInput } from '../forms/controls.tsx';
+import { FormFields, reasonField } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
 export function ServerChanges({ server: { name } }: { server: ServerView }) {
@@ -42,16 +42,13 @@ export function ServerChanges({ server: { name } }: { server: ServerView }) {
 }
 
 function StartMaintenance({ name }: { name: string }) {
-  const [reason, setReason] = useState('');
+  const form = useForm(`maintenance ${name}`, { reason: reasonField('Reason for the maintenance') });
+  const body = { servers: [name], reason: form.values.reason.trim() || undefined };
   return (
-    <>
-      <ReasonInput label="Reason for the maintenance" value={reason} onInput={setReason} />
-      <Action
-        path="/v1/maintenance"
-        body={{ servers: [name], ...(reason.trim() !== '' && { reason: reason.trim() }) }}
-      >
+    <FormFields form={form} layout="line">
+      <Action path="/v1/maintenance" body={body} form={form}>
         Start maintenance
       </Action>
-    </>
+    </FormFields>
   );
 }

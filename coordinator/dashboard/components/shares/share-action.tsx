@@ -4,34 +4,38 @@ import { useState } from 'preact/hooks';
 import type { ShareRequest } from '../../../api/contract.ts';
 import type { SharePreviewView } from '../../../api/views/share-view.ts';
 import { change } from '../../client/client.ts';
-import { useAttempt } from '../forms/action.tsx';
+import type { Form } from '../../client/use-form.ts';
+import { submitting, useAttempt } from '../forms/action.tsx';
 import { Risks } from '../plans/risks.tsx';
 
 interface Props {
   readonly wanted: ShareRequest;
   /** Asks this even without risks. */
   readonly question?: string;
-  readonly onDone: () => void;
+  readonly form?: Form;
+  readonly onDone?: () => void;
   readonly children: ComponentChildren;
 }
 
-export function ShareAction({ wanted, question, onDone, children }: Props) {
-  const { isBusy, alert, attempt } = useAttempt();
+export function ShareAction({ wanted, question, form, onDone, children }: Props) {
+  const { isBusy, alert, attempt } = useAttempt(form);
   const [shown, setShown] = useState<(SharePreviewView & { readonly request: string }) | null>(null);
   const request = JSON.stringify(wanted);
 
   async function send(hash: string): Promise<void> {
     setShown(null);
     const { name, create } = wanted;
-    if (create !== undefined) await change('POST', '/v1/shares', { ...create, name, shown: hash });
+    if (create !== undefined)
+      await change('POST', '/v1/shares', { ...create, name, shown: hash }, form?.headers);
     else if (wanted.delete === undefined)
-      await change('PATCH', `/v1/shares/${name}`, { ...wanted.change, shown: hash });
-    else await change('DELETE', `/v1/shares/${name}`, { ...wanted.delete, shown: hash });
-    onDone();
+      await change('PATCH', `/v1/shares/${name}`, { ...wanted.change, shown: hash }, form?.headers);
+    else await change('DELETE', `/v1/shares/${name}`, { ...wanted.delete, shown: hash }, form?.headers);
+    await form?.finish();
+    onDone?.();
   }
 
   async function look(): Promise<void> {
-    const preview = await change('POST', '/v1/share-preview', wanted);
+    const preview = await change('POST', '/v1/share-preview', wanted, form?.headers);
     if (preview.risks.length === 0 && question === undefined) await send(preview.hash);
     else setShown({ ...preview, request });
   }
@@ -40,7 +44,7 @@ export function ShareAction({ wanted, question, onDone, children }: Props) {
     return (
       <span class="action">
         <button
-          type="button"
+          {...submitting(form)}
           class={wanted.delete === undefined ? 'main' : 'grave'}
           disabled={isBusy}
           onClick={() => void attempt(look)}

@@ -1,97 +1,141 @@
-// The form for a new share, and for the size and the clients of an existing one.
-
-import { useState } from 'preact/hooks';
-import { formatBytes } from '../../../../shared/lib/bytes.ts';
+// The form for a new share, and the changes of an existing one.
 import { readListOf } from '../../../../shared/lib/read-value.ts';
 import type { ShareView } from '../../../api/views/share-view.ts';
+import type { Texts } from '../../client/drafts.ts';
+import { exactSize } from '../../client/exact-values.ts';
 import { questions } from '../../client/questions.ts';
+import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
-import { ChoiceField, TextField } from '../forms/field.tsx';
+import { useForm } from '../../client/use-form.ts';
+import { CloseButton, FormFields } from '../forms/form.tsx';
 import { ShareAction } from './share-action.tsx';
 
-const yesNo = { no: 'No', yes: 'Yes' } as const;
-const rootUsers = { squashed: 'Is the user 65534', root: 'Is root' } as const;
+const yesNo = { choices: { no: 'No', yes: 'Yes' }, initial: 'no' };
+const settingFields = ({ nfs }: Partial<Texts>) => ({
+  sizeBytes: { label: 'Size', placeholder: '200 GiB', isRequired: true },
+  allow: {
+    label: 'Clients',
+    hint: 'Addresses and networks, separated by commas',
+    placeholder: '10.0.5.0/24',
+  },
+  nfs: { label: 'NFS', ...yesNo },
+  rootSquash: {
+    label: 'Root on a client',
+    choices: { squashed: 'Is the user 65534', root: 'Is root' },
+    initial: 'squashed',
+    isHidden: nfs !== 'yes',
+  },
+});
+type Setting = keyof ReturnType<typeof settingFields>;
 
-interface Props {
-  /** The share to change. Null to create one. */
-  readonly existing: ShareView | null;
-  readonly onClose: () => void;
+const keepFiles = 'Keep existing files';
+const filesOption = '--use-files';
+
+function settingsIn({ sizeBytes, allow, nfs, rootSquash }: Texts<Setting>) {
+  return {
+    sizeBytes: sizeBytes.trim(),
+    allow: readListOf('network', allow),
+    nfs: nfs === 'yes',
+    rootSquash: nfs === 'no' || rootSquash === 'squashed',
+  };
 }
 
-export function ShareForm({ existing, onClose }: Props) {
+export function NewShare({ onClose }: { onClose: () => void }) {
   const volumes = useAnswer(questions.names()).value?.volumes ?? [];
-  const [name, setName] = useState('');
-  const [chosen, choose] = useState<string | null>(null);
-  const [before] = useState({
-    size: existing === null ? '' : formatBytes(existing.sizeBytes),
-    clients: existing?.allow.join(', ') ?? '',
-    nfs: existing?.nfs === true ? ('yes' as const) : ('no' as const),
-    root: existing?.rootSquash === false ? ('root' as const) : ('squashed' as const),
+  const fields = (values: Partial<Texts>) => ({
+    name: { label: 'Name', hint: 'Lower-case letters, digits and “-”', isRequired: true },
+    volume: { label: 'Volume', choices: volumes, initial: volumes[0] ?? '', isRequired: true },
+    ...settingFields(values),
+    s3: { label: 'S3 and Swift', ...yesNo },
+    owner: {
+      label: 'Owner',
+      hint: 'UID or UID:GID. If empty: root, or 65534 with NFS',
+      placeholder: '1000:1000',
+    },
+    useFiles: {
+      label: keepFiles,
+      keys: [filesOption],
+      hint: 'Needed if a deleted share of this name has left files',
+      ...yesNo,
+    },
   });
-  const [size, setSize] = useState(before.size);
-  const [clients, setClients] = useState(before.clients);
-  const [objects, setObjects] = useState<'no' | 'yes'>('no');
-  const [nfs, setNfs] = useState<'no' | 'yes'>(before.nfs);
-  const [root, setRoot] = useState<'squashed' | 'root'>(before.root);
-  const [owner, setOwner] = useState('');
-  const volume = chosen ?? volumes[0] ?? '';
-  const settings = {
-    sizeBytes: size.trim(),
-    allow: readListOf('network', clients),
-    nfs: nfs === 'yes',
-    rootSquash: nfs === 'no' || root === 'squashed',
-  };
-  // Others may have changed the rest meanwhile.
-  const changes = {
-    ...(size !== before.size && { sizeBytes: settings.sizeBytes }),
-    ...(clients !== before.clients && { allow: settings.allow }),
-    ...(nfs !== before.nfs && { nfs: settings.nfs }),
-    ...(root !== before.root && { rootSquash: settings.rootSquash }),
-  };
-  const wanted =
-    existing === null
-      ? {
-          name: name.trim(),
-          create: { ...settings, volume, s3: objects === 'yes', owner: owner.trim() || undefined },
-        }
-      : { name: existing.name, change: changes };
+  const form = useForm('new share', fields, { isNew: true });
+  const { name, volume, s3, owner, useFiles } = form.values;
+  const own = { volume, s3: s3 === 'yes', owner: owner.trim() || undefined, useFiles: useFiles === 'yes' };
   return (
-    <form class="entries" onSubmit={(event) => event.preventDefault()}>
-      <h2>{existing === null ? 'Create share' : `Change ${existing.name}`}</h2>
-      {existing === null && (
-        <>
-          <TextField label="Name" hint="Lower-case letters, digits and “-”" value={name} onInput={setName} />
-          <ChoiceField label="Volume" value={volume} choices={volumes} onChange={choose} />
-          <ChoiceField label="S3 and Swift" value={objects} choices={yesNo} onChange={setObjects} />
-          <TextField
-            label="Owner"
-            hint="UID or UID:GID. If empty: root, or 65534 with NFS"
-            placeholder="1000:1000"
-            value={owner}
-            onInput={setOwner}
-          />
-        </>
-      )}
-      <TextField label="Size" placeholder="200 GiB" value={size} onInput={setSize} />
-      <TextField
-        label="Clients"
-        hint="Addresses and networks, separated by commas"
-        placeholder="10.0.5.0/24"
-        value={clients}
-        onInput={setClients}
-      />
-      <ChoiceField label="NFS" value={nfs} choices={yesNo} onChange={setNfs} />
-      {nfs === 'yes' && (
-        <ChoiceField label="Root on a client" value={root} choices={rootUsers} onChange={setRoot} />
-      )}
+    <FormFields form={form} title="Create share">
       <div class="actions">
-        <ShareAction wanted={wanted} onDone={onClose}>
-          {existing === null ? 'Create share' : 'Save share'}
+        <ShareAction
+          wanted={{ name: name.trim(), create: { ...settingsIn(form.values), ...own } }}
+          form={form}
+          onDone={onClose}
+        >
+          Create share
         </ShareAction>
-        <button type="button" onClick={onClose}>
-          Close
-        </button>
+        <CloseButton form={form} onClose={onClose} />
       </div>
-    </form>
+    </FormFields>
+  );
+}
+
+export function ShareChanges({ share, version }: { share: ShareView; version: string | null }) {
+  const { name, volume } = share;
+  const present = {
+    sizeBytes: exactSize(share.sizeBytes),
+    allow: share.allow.join(', '),
+    nfs: share.nfs ? 'yes' : 'no',
+    rootSquash: share.rootSquash ? 'squashed' : 'root',
+  };
+  const form = useForm(`share ${name}`, settingFields, { present, version });
+  const edited = Object.entries(settingsIn(form.values)).filter(([key]) => key in form.edits);
+  const leave = () => location.assign(linkTo('shares'));
+  if (form.isOpen)
+    return (
+      <FormFields form={form} title={`Change ${name}`}>
+        <div class="actions">
+          <ShareAction wanted={{ name, change: Object.fromEntries(edited) }} form={form}>
+            Save share
+          </ShareAction>
+          <CloseButton form={form} />
+        </div>
+      </FormFields>
+    );
+  return (
+    <div class="actions">
+      <button type="button" onClick={form.open}>
+        Change
+      </button>
+      <ShareAction
+        wanted={{ name, delete: {} }}
+        question={`Delete ${name}? Its files are kept in ${volume}.`}
+        onDone={leave}
+      >
+        Delete
+      </ShareAction>
+      <ShareAction
+        wanted={{ name, delete: { deleteFiles: true } }}
+        question={`Delete ${name} and all its files? They cannot be restored.`}
+        onDone={leave}
+      >
+        Delete with files
+      </ShareAction>
+    </div>
+  );
+}
+
+/** Returns the reason for the state of a share, with the button of the page for the option of the command. */
+export function inShareWords(reason: string): string {
+  return reason.replace(`create it with ${filesOption}`, `choose “${keepFiles}”`);
+}
+
+/** The way on for a new share whose directory has files. Empty for other shares. */
+export function KeepFiles({ share }: { share: ShareView }) {
+  const { name, volume, sizeBytes, allow, nfs, rootSquash, s3, failure } = share;
+  if (!failure?.includes(filesOption)) return null;
+  const create = { volume, sizeBytes, allow, nfs, rootSquash, s3: s3 !== null, useFiles: true };
+  return (
+    <div class="actions">
+      <ShareAction wanted={{ name, create }}>{keepFiles}</ShareAction>
+    </div>
   );
 }

@@ -1,151 +1,244 @@
 // The form of a policy: each setting with its default and explanation, and the effect of the changes before they are saved.
-import { useRef, useState } from 'preact/hooks';
-import { formatBytes } from '../../../../shared/lib/bytes.ts';
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import { counted } from '../../../../shared/lib/counted.ts';
-import { formatDuration } from '../../../../shared/lib/duration.ts';
 import { settingsOf } from '../../../../shared/model/policy/policy-settings.ts';
 import { decisionWords } from '../../../../shared/model/volume/volume-words.ts';
+import type { AnswerOf } from '../../../api/contract.ts';
 import type { PolicyPreviewView, PolicySettingView } from '../../../api/views/policy-preview-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { asRefusal, change, Refusal } from '../../client/client.ts';
+import { change, Refusal } from '../../client/client.ts';
+import { exactSetting } from '../../client/exact-values.ts';
 import { linkTo } from '../../client/route.ts';
-import { Refusals } from '../elements/text.tsx';
-import { Action } from '../forms/action.tsx';
+import { type Field, type Form, useForm } from '../../client/use-form.ts';
+import { usePreview } from '../../client/use-preview.ts';
+import { Action, submitting, useAttempt } from '../forms/action.tsx';
+import { CloseButton, Control, FormFields, idOf } from '../forms/form.tsx';
 import { Risks } from '../plans/risks.tsx';
-import { PolicyField } from './policy-field.tsx';
 import { policyGroups } from './policy-labels.ts';
 
 interface Props {
   /** Null for the default policy. */
   readonly volume: string | null;
   readonly policy: object;
+  readonly version: string | null;
   readonly settings: readonly PolicySettingView[];
 }
 
-export function PolicyForm({ volume, policy, settings }: Props) {
-  const [changed, setChanged] = useState<Readonly<Record<string, string>>>({});
-  const [preview, setPreview] = useState<PolicyPreviewView | Refusal | null>(null);
-  /** Counts the edits. A preview of an older one does not count. */
-  const edits = useRef(0);
+type Preview = AnswerOf<'POST', '/v1/policy-preview'>;
+
+const labels = new Map(policyGroups.flatMap((group) => Object.entries(group.labels)));
+
+export function PolicyForm({ volume, policy, version, settings }: Props) {
+  const fields = Object.fromEntries(settings.map((setting) => [setting.key, fieldFor(setting)]));
+  const stored = new Map(settingsOf(policy));
+  const present = Object.fromEntries(
+    settings.map(({ key }) => {
+      const text = exactSetting(key, stored.get(key) ?? 'none');
+      return [key, text === 'none' && fields[key]?.choices === undefined ? '' : text];
+    }),
+  );
+  const form = useForm(`policy ${volume ?? ''}`, fields, { present, version, isPart: volume === null });
+  const { isBusy, alert, attempt } = useAttempt(form);
+  /** The request whose risks the user was asked to accept. */
+  const [asked, setAsked] = useState<string | null>(null);
   const isReadOnly = !useMay('operator');
-  const present = new Map(settingsOf(policy).map(([key, value]) => [key, inWords(key, value)]));
-  const known = new Map(settings.map((setting) => [setting.key, setting]));
+  const typed = Object.fromEntries(
+    Object.entries(form.edits).map(([key, text = '']) => [key, text.trim() || 'none']),
+  );
+  const request = form.isOpen ? JSON.stringify([typed, present]) : null;
+  const preview = usePreview(form, request, () => previewOf(volume, typed));
+  const invalid = Object.keys(form.problems.at).map((key) => `“${fields[key]?.label}”`);
 
-  async function set(key: string, text: string): Promise<void> {
-    const value = text.trim() === '' ? 'none' : text.trim();
-    const { [key]: _, ...others } = changed;
-    const next = value === (present.get(key) ?? 'none') ? others : { ...others, [key]: value };
-    setChanged(next);
-    setPreview(null);
-    edits.current += 1;
-    const edit = edits.current;
-    if (Object.keys(next).length === 0) return;
-    const shown = await previewOf(volume, next);
-    if (edit === edits.current) setPreview(shown);
+  async function save(): Promise<void> {
+    // Enter may come before the preview. Whatever it warns of must be seen first.
+    const seen = preview ?? (await previewOf(volume, typed));
+    if (preview === null && (seen.warning || seen.risks || impliedBy(seen, form).length > 0)) return;
+    if (seen.risks !== undefined && asked !== request) return setAsked(request);
+    const query = `?expireSnapshots=${seen.risks !== undefined}` as const;
+    const wanted = seen.change ?? {};
+    if (volume === null) await change('PATCH', `/v1/cluster${query}`, { defaults: wanted }, form.headers);
+    else
+      await change('PATCH', `/v1/volumes/${encodeURIComponent(volume)}/policy${query}`, wanted, form.headers);
+    await form.finish();
   }
 
-  function reset(): void {
-    edits.current += 1;
-    setChanged({});
-    setPreview(null);
-  }
-
-  const wanted = preview === null || preview instanceof Refusal ? null : preview.change;
-  const risks = preview === null || preview instanceof Refusal ? undefined : preview.risks;
-  const path =
-    volume === null ? '/v1/cluster' : (`/v1/volumes/${encodeURIComponent(volume)}/policy` as const);
   return (
-    <form class="policy" onSubmit={(event) => event.preventDefault()}>
+    <FormFields form={form} layout="own" class="policy">
       {policyGroups.map(({ title, labels }, index) => (
-        <details key={title} open={index === 0}>
-          <summary>{title}</summary>
-          {Object.entries(labels).map(([key, [label, help]]) => {
-            const setting = known.get(key);
-            return (
-              setting !== undefined && (
-                <PolicyField
-                  key={`${key} ${present.get(key)}`}
-                  label={label}
-                  help={help}
-                  setting={{ ...setting, fallback: inWords(key, setting.fallback) }}
-                  value={changed[key] ?? present.get(key) ?? 'none'}
-                  isChanged={key in changed}
-                  isReadOnly={isReadOnly}
-                  onChange={(text) => void set(key, text)}
-                />
-              )
-            );
-          })}
-        </details>
+        <Group
+          key={title}
+          title={title}
+          isOpen={index === 0 || Object.keys(labels).some((key) => key in typed)}
+        >
+          {Object.keys(labels).flatMap((key) =>
+            settings
+              .filter((setting) => setting.key === key)
+              .map((setting) => <Setting key={key} form={form} setting={setting} isReadOnly={isReadOnly} />),
+          )}
+        </Group>
       ))}
-      {preview !== null && (
+      {form.isOpen && (
         <div class="policy-end">
-          <PolicyEffect preview={preview} />
-          {'warning' in preview && <p class="notice warning">Warning: {preview.warning}</p>}
-          <Risks of={risks} />
+          {invalid.length > 0 && <p class="refusal">Cannot be saved: correct {invalid.join(' and ')}.</p>}
+          {preview !== null && impliedBy(preview, form).map((line) => <p key={line}>{line}</p>)}
+          {preview !== null && <PolicyEffect preview={preview} />}
           <p class="actions">
-            {wanted !== null && (
-              <Action
-                method="PATCH"
-                body={volume === null ? { defaults: wanted } : wanted}
-                {...(risks === undefined
-                  ? { path, weight: 'main' }
-                  : {
-                      path: `${path}?expireSnapshots=true` as const,
-                      weight: 'grave',
-                      question: 'Let these snapshots expire?',
-                    })}
-                onDone={reset}
-              >
-                Save changes
-              </Action>
-            )}
-            <button type="button" onClick={reset}>
-              Discard
+            {asked === request && preview?.risks && 'Let these snapshots expire?'}
+            <button
+              {...submitting(form)}
+              class={preview?.risks ? 'grave' : 'main'}
+              hidden={invalid.length > 0}
+              disabled={isBusy}
+              onClick={() => void attempt(save)}
+            >
+              Save changes
             </button>
+            <CloseButton form={form} label="Discard" />
+            {alert}
           </p>
         </div>
       )}
-    </form>
+    </FormFields>
   );
 }
 
-function previewOf(
-  volume: string | null,
-  settings: Record<string, string>,
-): Promise<PolicyPreviewView | Refusal> {
-  return change('POST', '/v1/policy-preview', { volume, settings }).catch(asRefusal);
+/** Returns a volume to the default policy, after a preview. */
+export function PolicyReset({ volume, version }: { volume: string; version: string | null }) {
+  const form = useForm(`reset policy ${volume}`, {}, { version });
+  const preview = usePreview(form, form.isOpen ? version : null, () =>
+    change('POST', '/v1/policy-preview', { volume, settings: {}, reset: true }),
+  );
+  if (!useMay('operator')) return null;
+  return (
+    <FormFields form={form} layout="rows">
+      {preview !== null && <PolicyEffect preview={preview} />}
+      <p class="actions">
+        {form.isOpen ? (
+          <>
+            This discards the settings of {volume}.
+            <Action
+              method="DELETE"
+              path={`/v1/volumes/${encodeURIComponent(volume)}/policy?expireSnapshots=${preview?.risks !== undefined}`}
+              weight="grave"
+              isDisabled={preview === null}
+              form={form}
+            >
+              Reset policy
+            </Action>
+            <CloseButton form={form} label="Keep" />
+          </>
+        ) : (
+          <button type="button" onClick={form.open}>
+            Reset to the default policy …
+          </button>
+        )}
+      </p>
+    </FormFields>
+  );
 }
 
-/** Returns bytes and seconds with a unit, if no digit gets lost. Such texts are also valid input. */
-function inWords(key: string, value: string): string {
-  if (value === 'none' || value === '0') return value;
-  if (key.endsWith('Seconds')) return formatDuration(Number(value) * 1_000);
-  const isRound = Number(value) % 1024 ** 3 === 0;
-  return key.endsWith('Bytes') && isRound ? formatBytes(Number(value)) : value;
+function fieldFor({ key, choices, fallback }: PolicySettingView): Field {
+  const [label = key, hint = ''] = labels.get(key) ?? [];
+  // Days are words too, but a list may have several.
+  const isChoice = choices.length > 0 && !key.endsWith('days');
+  const words = [...choices, ...(fallback === 'none' ? ['none'] : [])];
+  return { label, hint, placeholder: 'none', choices: isChoice ? words : undefined };
+}
+
+/** Throws a Refusal with the problems of `settings`. */
+async function previewOf(volume: string | null, settings: Record<string, string>): Promise<Preview> {
+  const preview = await change('POST', '/v1/policy-preview', { volume, settings });
+  if (preview.problems.length > 0) throw new Refusal({ status: 400, detail: preview.problems.join('; ') });
+  return preview;
+}
+
+/** Names the settings that change without an edit, because they belong to an edited one. */
+function impliedBy({ policy }: Preview, { fields, values, edits, missed }: Form): string[] {
+  if (missed !== null) return [];
+  const saved = new Map(settingsOf(policy ?? {}));
+  return Object.entries(fields).flatMap(([key, { label }]) => {
+    const text = exactSetting(key, saved.get(key) ?? 'none');
+    return key in edits || text === (values[key] || 'none')
+      ? []
+      : [`Also saved: “${label}” becomes ${text}.`];
+  });
+}
+
+/** `isOpen` counts only at first. */
+function Group({ title, isOpen, children }: { title: string; isOpen: boolean; children: ComponentChildren }) {
+  const [open, setOpen] = useState(isOpen);
+  return (
+    <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{title}</summary>
+      {children}
+    </details>
+  );
+}
+
+/** One setting with a line of help. Its key opens the full explanation. */
+function Setting({
+  form,
+  setting,
+  isReadOnly,
+}: {
+  form: Form;
+  setting: PolicySettingView;
+  isReadOnly: boolean;
+}) {
+  const { key, fallback, description } = setting;
+  const { label, hint = '' } = form.fields[key] ?? {};
+  const id = idOf(form, key);
+  return (
+    <div class={key in form.edits ? 'field changed' : 'field'}>
+      <label for={id}>{label}</label>
+      <Control form={form} name={key} isReadOnly={isReadOnly} />
+      <div>
+        <p id={`${id}-hint`}>
+          <Marked text={hint} />.
+        </p>
+        <details class="fine">
+          <summary>
+            <code>{key}</code> (default: {exactSetting(key, fallback)})
+          </summary>
+          <Marked text={description} />.
+        </details>
+      </div>
+    </div>
+  );
+}
+
+/** Shows the parts between backticks as code. */
+function Marked({ text }: { text: string }) {
+  return (
+    <>{text.split('`').map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))}</>
+  );
 }
 
 const shownAtOnce = 10;
 
-/** The decisions that a changed policy makes differently, or why it cannot be saved. */
-function PolicyEffect({ preview }: { preview: PolicyPreviewView | Refusal }) {
-  const problems = preview instanceof Refusal ? [preview.message] : preview.problems;
-  if (preview instanceof Refusal || problems.length > 0) return <Refusals of={problems} />;
-  const different = preview.effects.filter(({ before, after }) => before !== after);
-  if (different.length === 0)
-    return preview.risks ? null : (
-      <p>No immediate effect ({counted(preview.volumes, 'volume')} with this policy).</p>
-    );
+/** The decisions that a changed policy makes differently, and its risks. */
+function PolicyEffect({ preview: { effects, volumes, warning, risks } }: { preview: PolicyPreviewView }) {
+  const different = effects.filter(({ before, after }) => before !== after);
   return (
-    <ul class="effects" aria-label="Effect of the changes">
-      {different.slice(0, shownAtOnce).map(({ volume, before, after, sentence }) => (
-        <li key={volume}>
-          <a href={linkTo('volumes', volume)}>{volume}</a> {decisionWords[before]} →{' '}
-          <strong>{decisionWords[after]}</strong>
-          <p class="fine">{sentence}</p>
-        </li>
-      ))}
-      {different.length > shownAtOnce && <li>{different.length - shownAtOnce} more</li>}
-    </ul>
+    <>
+      {different.length === 0 && !risks && (
+        <p>No immediate effect ({counted(volumes, 'volume')} with this policy).</p>
+      )}
+      {different.length > 0 && (
+        <ul class="effects" aria-label="Effect of the changes">
+          {different.slice(0, shownAtOnce).map(({ volume, before, after, sentence }) => (
+            <li key={volume}>
+              <a href={linkTo('volumes', volume)}>{volume}</a> {decisionWords[before]} →{' '}
+              <strong>{decisionWords[after]}</strong>
+              <p class="fine">{sentence}</p>
+            </li>
+          ))}
+          {different.length > shownAtOnce && <li>{different.length - shownAtOnce} more</li>}
+        </ul>
+      )}
+      {warning !== undefined && <p class="notice warning">Warning: {warning}</p>}
+      <Risks of={risks} />
+    </>
   );
 }

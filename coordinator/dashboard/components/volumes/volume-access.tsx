@@ -1,22 +1,28 @@
 // Who may mount a volume, the hosts that it has refused, and the plans that change its clients.
-import { useState } from 'preact/hooks';
 import { readListOf } from '../../../../shared/lib/read-value.ts';
 import { atTime } from '../../../../shared/lib/time.ts';
 import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { planFor } from '../../client/repairs.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';
 import { Sentence } from '../elements/text.tsx';
-import { TextField } from '../forms/field.tsx';
+import { FormFields } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
 const goal = 'change-access';
+const hosts = {
+  label: 'Hosts',
+  keys: ['allow', 'addedClients', 'removedClients'],
+  hint: 'Addresses, networks and declared names, separated by commas',
+  placeholder: '10.0.5.0/24',
+};
 
 export function VolumeAccess({ volume: { name, access, refusedHosts } }: { readonly volume: VolumeView }) {
-  const [text, setText] = useState('');
+  const form = useForm(`access ${name}`, { hosts });
   const isOperator = useMay('operator');
-  const clients = readListOf('network', text);
+  const clients = readListOf('network', form.values.hosts);
   const ofClosed = [
     planFor(name, 'Allow these …', { goal, addedClients: clients }),
     planFor(name, 'Remove these …', { goal, removedClients: clients }),
@@ -44,19 +50,9 @@ export function VolumeAccess({ volume: { name, access, refusedHosts } }: { reado
           ]}
         />
       )}
-      {isOperator && (
-        <form class="entries" onSubmit={(event) => event.preventDefault()}>
-          <TextField
-            label="Hosts"
-            hint="Addresses, networks and declared names, separated by commas"
-            placeholder="10.0.5.0/24"
-            value={text}
-            onInput={setText}
-          />
-        </form>
-      )}
+      {isOperator && <FormFields form={form} />}
       <div class="actions">
-        <PlanPreview key={text} choices={choices} />
+        <PlanPreview form={form} choices={choices} />
       </div>
     </Section>
   );

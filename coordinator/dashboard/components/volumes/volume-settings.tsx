@@ -1,11 +1,11 @@
 // The mount command, clients and options of a volume, and the plans that start, stop and delete it.
-import { useState } from 'preact/hooks';
 import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { planFor } from '../../client/repairs.ts';
+import { useForm } from '../../client/use-form.ts';
 import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';
-import { TextField } from '../forms/field.tsx';
+import { FormFields } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 import { ClientSetup } from './client-setup.tsx';
 
@@ -60,9 +60,14 @@ export function VolumeClients({ volume: { clients = [], areClientsKnown } }: Pro
   );
 }
 
+const optionFields = {
+  option: { label: 'Option', keys: ['options'], placeholder: 'performance.cache-size', isRequired: true },
+  value: { label: 'Value', placeholder: '512MB', isRequired: true },
+};
+
 export function VolumeOptions({ volume: { name, options } }: Props) {
-  const [option, setOption] = useState('');
-  const [value, setValue] = useState('');
+  const form = useForm(`options ${name}`, optionFields);
+  const { option, value } = form.values;
   const isOperator = useMay('operator');
   const change = planFor(name, 'Preview change', {
     goal: 'change-options',
@@ -79,14 +84,9 @@ export function VolumeOptions({ volume: { name, options } }: Props) {
           { title: 'Value', cell: (key) => <span class="long">{options[key]}</span> },
         ]}
       />
-      {isOperator && (
-        <form class="entries" onSubmit={(event) => event.preventDefault()}>
-          <TextField label="Option" placeholder="performance.cache-size" value={option} onInput={setOption} />
-          <TextField label="Value" placeholder="512MB" value={value} onInput={setValue} />
-        </form>
-      )}
+      {isOperator && <FormFields form={form} />}
       <div class="actions">
-        <PlanPreview key={`${option}=${value}`} choices={[change]} />
+        <PlanPreview form={form} choices={[change]} />
       </div>
     </Section>
   );

@@ -1,0 +1,64 @@
+// The drafts of all forms. They live outside the components, so no redraw, reconnection or link touches them. Without their secrets, they also
+// outlast a reload of the tab.
+import { useLayoutEffect, useState } from 'preact/hooks';
+
+export type Texts<Name extends string = string> = Readonly<Record<Name, string>>;
+
+export interface Draft {
+  /** The values when the draft began, and their ETag. */
+  readonly base: Texts;
+  readonly version: string | null;
+  /** The fields that differ from `base`. */
+  readonly edits: Texts;
+  /** The fields that are never stored. */
+  readonly secrets: readonly string[];
+  /** Whether a button has opened its form. Other drafts end with their last edit. */
+  readonly isOpened: boolean;
+}
+
+const storageKey = 'mortar-drafts';
+const drafts = new Map<string, Draft>(JSON.parse(sessionStorage.getItem(storageKey) ?? '[]'));
+const redraws = new Set<(key: string) => void>();
+
+addEventListener('pagehide', () => {
+  const kept = [...drafts].map(([key, draft]) => {
+    const edits = Object.entries(draft.edits).filter(([name]) => !draft.secrets.includes(name));
+    return [key, { ...draft, edits: Object.fromEntries(edits) }];
+  });
+  // A huge file may exceed the quota. Older drafts must not return in its place.
+  sessionStorage.removeItem(storageKey);
+  sessionStorage.setItem(storageKey, JSON.stringify(kept));
+});
+
+export function draftAt(key: string): Draft | undefined {
+  return drafts.get(key);
+}
+
+/** Undefined ends the draft. */
+export function setDraft(key: string, draft: Draft | undefined): void {
+  if (draft === undefined) drafts.delete(key);
+  else drafts.set(key, draft);
+  for (const redraw of redraws) redraw(key);
+}
+
+export function forgetDrafts(): void {
+  drafts.clear();
+}
+
+/** Returns the draft, and redraws the component when it changes. */
+export function useDraft(key: string): Draft | undefined {
+  const [, redraw] = useState({});
+  useLayoutEffect(() => {
+    const follow = (changed: string) => changed === key && redraw({});
+    redraws.add(follow);
+    return () => void redraws.delete(follow);
+  }, [key]);
+  return drafts.get(key);
+}
+
+/** Whether the form called `name` is open. It stays open as long as a draft would. */
+export function useOpen(name: string): [boolean, (isOpen: boolean) => void] {
+  const key = `open ${name}`;
+  const empty = { base: {}, version: null, edits: {}, secrets: [], isOpened: true };
+  return [useDraft(key) !== undefined, (isOpen) => setDraft(key, isOpen ? empty : undefined)];
+}
