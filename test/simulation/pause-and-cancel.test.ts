@@ -34,6 +34,7 @@ async function rebalanceUntil(kind: 'fix-layout' | 'rebalance') {
   const api = () => cluster.api()!.coordination;
   void world.setUp();
   await pass(20_000);
+  for (const name of names) world.troubles.slowTasks(name, 120_000);
   cluster.start();
   await pass(70_000);
   const preview = api().preview({ kind: 'rebalance', volume, isLayoutOnly: false, throttle: null });
