@@ -9,6 +9,7 @@ import { DeclaredCluster } from '../model/declared/declared-cluster.ts';
 import { DeclaredFirewall } from '../model/declared/declared-firewall.ts';
 import { DeclaredS3 } from '../model/declared/declared-gateways.ts';
 import { DeclaredShare } from '../model/declared/declared-shares.ts';
+import { shortenPolicyTable } from '../model/policy/policy-table.ts';
 import {
   type ConfigError,
   checkConfig,
@@ -76,7 +77,7 @@ export function writeClusterToml(cluster: DeclaredCluster, remarks: readonly str
     ...cluster.volumes.flatMap(({ options, policy, ...volume }) => [
       // An empty `allow` admits only the servers. A missing one keeps the current setting.
       table('[[volumes]]', volume, ['allow']),
-      ...(policy === undefined ? [] : [table('[volumes.policy]', policy)]),
+      ...(policy === undefined ? [] : [table('[volumes.policy]', shortenPolicyTable(policy))]),
       ...(Object.keys(options).length === 0 ? [] : [table('[volumes.options]', options)]),
     ]),
     ...(cluster.firewall === undefined

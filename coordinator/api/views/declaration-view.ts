@@ -81,7 +81,7 @@ export type ExportView = Static<typeof ExportView>;
 export function viewExport({ state, cluster }: Pick<Current, 'state' | 'cluster'>): ExportView {
   const exported = exportCluster(state.declaration?.cluster ?? null, cluster);
   return {
-    cluster: withShares(withPolicies(exported.cluster, state), state.shares),
+    cluster: withShares(withPolicies(exported.cluster, state.policies), state.shares),
     omissions: [...exported.omissions],
   };
 }

@@ -9,10 +9,10 @@ import {
   ownerOfAlias,
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
-import { defaultPolicy, type Policy } from '../../../shared/model/policy/policy.ts';
+import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
-import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
+import { readDeclaredPolicy, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import type { DeclarationChange } from './declaration-change.ts';
@@ -34,7 +34,7 @@ export function declaredPolicies(state: State, cluster: DeclaredCluster): Declar
   for (const [index, { name: volume, policy: table }] of cluster.volumes.entries()) {
     if (table === undefined) continue;
     const before = policyOf(state, volume);
-    const { policy } = readPolicyTable(before, table);
+    const { policy } = readDeclaredPolicy(before, table);
     const parts = changedSettings(before, policy);
     if (parts.length === 0) continue;
     policies.push({ volume, policy });
@@ -73,11 +73,14 @@ export function withoutPolicies(cluster: DeclaredCluster): DeclaredCluster {
   return { ...cluster, volumes: cluster.volumes.map(({ policy: _, ...volume }) => volume) };
 }
 
-/** `cluster` with the policies that are set for its volumes, without the settings that are the default both here and in a new cluster. */
-export function withPolicies(cluster: DeclaredCluster, { policies, intent }: State): DeclaredCluster {
+/** `cluster` with the policies that are set for its volumes, in the format of a declaration. */
+export function withPolicies(
+  cluster: DeclaredCluster,
+  policies: ReadonlyMap<VolumeName, Policy>,
+): DeclaredCluster {
   const volumes = cluster.volumes.map((volume) => {
     const policy = policies.get(volume.name);
-    const table = policy === undefined ? {} : writePolicyTable(policy, defaultPolicy, intent.defaults);
+    const table = policy === undefined ? {} : writePolicyTable(policy);
     return Object.keys(table).length === 0 ? volume : { ...volume, policy: table };
   });
   return { ...cluster, volumes };

@@ -7,7 +7,7 @@ import { firstProblems } from '../../lib/input-limits.ts';
 import { type PlacedProblem, pointerOf, problemAt } from '../../lib/json-pointer.ts';
 import { NewVolumeName } from '../names.ts';
 import { defaultPolicy } from '../policy/policy.ts';
-import { readPolicyTable } from '../policy/policy-table.ts';
+import { readDeclaredPolicy } from '../policy/policy-table.ts';
 import { mostEntries } from '../report/gluster.ts';
 import { mostTags, Tag } from '../report/slot.ts';
 import { Described, Strict } from '../schema.ts';
@@ -58,7 +58,7 @@ export const DeclaredVolume = Strict({
   policy: Type.Optional(
     Type.Record(Type.String(), Type.Unknown(), {
       description:
-        'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone',
+        'a table [volumes.policy] with settings as `mortar policy --set` takes them, such as mode = "auto"; settings that are not in it are left alone, unless it has others = "default"',
     }),
   ),
   options: Type.Record(Type.String(), Type.String({ maxLength: longestOptionValue }), {
@@ -133,7 +133,7 @@ export function whyNoSize(size: string, parse: (text: string) => number): string
 
 /** Checks each setting separately. Whether they fit together depends on the other settings of the volume. */
 function policyProblems({ policy = {} }: DeclaredVolume, at: string) {
-  return readPolicyTable(defaultPolicy, policy).problems.map(({ pointer, sentence }) => ({
+  return readDeclaredPolicy(defaultPolicy, policy).problems.map(({ pointer, sentence }) => ({
     pointer: `${at}/policy${pointer}`,
     sentence,
   }));

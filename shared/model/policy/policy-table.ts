@@ -8,8 +8,9 @@ import { invalidPlaces } from '../../lib/invalid-places.ts';
 import { type PlacedProblem, pathOf, pointerOf, valueAt } from '../../lib/json-pointer.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
 import { readValue } from '../../lib/read-value.ts';
+import { isSameJson } from '../../lib/same-json.ts';
 import { isSize, schemaAt } from '../../lib/schema-shape.ts';
-import { Policy } from './policy.ts';
+import { defaultPolicy, Policy } from './policy.ts';
 import {
   changedPolicy,
   type PolicyChange,
@@ -17,7 +18,7 @@ import {
   withoutEmptiedParts,
   withSetting,
 } from './policy-change.ts';
-import { entriesOf, isNone, settingsOf } from './policy-settings.ts';
+import { entriesOf, isNone } from './policy-settings.ts';
 
 export interface PolicyReading {
   /** Equals `base` if there are problems. */
@@ -59,19 +60,28 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
   return { policy: problems.length === 0 ? policy : base, problems };
 }
 
-/** Returns `policy` as a table that readPolicyTable turns into it from each of `bases`, or from any policy if there are none. */
-export function writePolicyTable(policy: Policy, ...bases: readonly Policy[]): Record<string, unknown> {
-  const given = bases.map((base) => new Map(settingsOf(base)));
-  const isGiven = ([key, value]: [string, unknown]): boolean =>
-    given.length > 0 && given.every((settings) => settings.get(key) === String(value));
+/** Returns `policy` as a table for readPolicyTable. It includes every setting, because a missing one would keep its current value. */
+export function writePolicyTable(policy: Policy): Record<string, unknown> {
   return Object.fromEntries(
-    entriesOf(policy)
-      .filter((entry) => !isGiven(entry))
-      .map(([key, value]) => [
-        key,
-        typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
-      ]),
+    entriesOf(policy).map(([key, value]) => [
+      key,
+      typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
+    ]),
   );
+}
+
+/** Reads the table of a declared volume. With `others = "default"`, missing settings get their default instead of keeping their value. */
+export function readDeclaredPolicy(present: Policy, table: Readonly<Record<string, unknown>>): PolicyReading {
+  const { others, ...settings } = table;
+  return others === 'default' ? readPolicyTable(defaultPolicy, settings) : readPolicyTable(present, table);
+}
+
+/** Returns a table of writePolicyTable without its default values. For readDeclaredPolicy, it means the same. */
+export function shortenPolicyTable(table: Record<string, unknown>): Record<string, unknown> {
+  if (!isSameJson(table, writePolicyTable(readPolicyTable(defaultPolicy, table).policy))) return table;
+  const defaults = writePolicyTable(defaultPolicy);
+  const own = Object.entries(table).filter(([key, value]) => !isSameJson(value, defaults[key]));
+  return { ...Object.fromEntries(own), others: 'default' };
 }
 
 /** Returns the meaning of `value` for a setting. TOML has no null, so an empty list also means "none". */

@@ -102,6 +102,6 @@ test('a firewall is shown with who may reach what, and export keeps it', async (
     /^the table inet mortar of nftables: unknown\n {2}closed to other hosts: glusterd, bricks, NATS on port 4222\n {2}open to: 10\.0\.0\.1, 10\.0\.0\.2, .*10\.9\.0\.0\/16\n/m,
   );
   expect((await runMortar(['export'], { url })).stdout).toContain(
-    '[firewall]\nmanage = true\nallow = [ "10.9.0.0/16" ]\nnats_on = [ "gluster1" ]\nnats_port = 4222\n',
+    '[firewall]\nallow = [ "10.9.0.0/16" ]\nnats_on = [ "gluster1" ]\nnats_port = 4222\n',
   );
 });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { viewExport } from '../../../../coordinator/api/views/declaration-view.ts';
 import { compareDeclarations } from '../../../../coordinator/core/declared/compare-declarations.ts';
+import { withoutPolicies } from '../../../../coordinator/core/declared/declared-policies.ts';
 import { withoutServer } from '../../../../coordinator/core/declared/without-server.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
@@ -80,17 +81,17 @@ test.each([
   ]);
 });
 
-test('default values are left out, unless the cluster has another default', () => {
+test('default values are left out of the file', () => {
   const { state, cluster } = stateWith(
     file(`${vol1('subvolumes = 2')}firewall = {}\ns3 = { gateway = "gluster1" }`),
   );
   const policies = new Map([['vol1' as VolumeName, { ...defaultPolicy, holdSeconds: 12, forecast: null }]]);
-  const intent = { ...state.intent, defaults: { ...defaultPolicy, mode: 'off' as const } };
-  const exported = viewExport({ state: { ...state, policies, intent }, cluster }).cluster;
-  expect(exported.volumes[0]?.policy).toEqual({ mode: 'plan', holdSeconds: 12, forecast: 'none' });
+  const exported = viewExport({ state: { ...state, policies }, cluster }).cluster;
   const text = writeClusterToml(exported, []);
+  expect(text).toContain('[volumes.policy]\nforecast = "none"\nholdSeconds = 12\nothers = "default"\n\n');
   expect(text).toMatch(/\n\[firewall\]\s+\[s3\]\ngateway = "gluster1"\n$/);
-  expect(readClusterFile(parseToml('cluster.toml', text)).cluster).toEqual(exported);
+  const read = readClusterFile(parseToml('cluster.toml', text)).cluster;
+  expect(withoutPolicies(read)).toEqual(withoutPolicies(exported));
 });
 
 const gluster3 = 'gluster3' as ServerName;
