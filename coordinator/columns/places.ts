@@ -42,7 +42,7 @@ export const diskFields: readonly Field<DiskView>[] = [
   { title: 'NOTE', isText: true, value: noteOn },
 ];
 
-function noteOn({ isFresh, use, sentence, smart }: DiskView): string | null {
+export function noteOn({ isFresh, use, sentence, smart }: DiskView): string | null {
   const notes = [
     !isFresh && 'the server is offline',
     (use === 'other' || use === 'unknown') && sentence,

@@ -1,7 +1,6 @@
 // A coloured word. The word is clear without its colour.
 import type { ComponentChildren } from 'preact';
 import type { Standing } from '../../../api/views/standing.ts';
-import { labelOf } from '../../../columns/field.ts';
 import { Since } from './quantities.tsx';
 import { Linked } from './text.tsx';
 
@@ -14,11 +13,15 @@ export function Badge({ tone, children }: { tone: Tone; children: ComponentChild
 /** The state of an object, as the API gives it. Its reason is in the tooltip, or below it with its age if it `isExplained`. */
 export function State({ of, isExplained = false }: { of: Standing | null; isExplained?: boolean }) {
   if (of === null) return null;
-  const { severity, since, reason } = of;
+  const { word, notes, severity, since, reason } = of;
   return (
     <>
-      <span class={`badge ${severity}`} title={reason ?? undefined}>
-        {labelOf(of)}
+      <span class="state" title={reason ?? undefined}>
+        {[word, ...notes].map((text) => (
+          <Badge key={text} tone={severity}>
+            {text}
+          </Badge>
+        ))}
       </span>
       {isExplained && severity !== 'good' && (
         <small class="why long">

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { counted } from '../../../../shared/lib/counted.ts';
 import type { DiskView } from '../../../api/views/disk-view.ts';
-import { diskFields } from '../../../columns/places.ts';
+import { diskFields, noteOn } from '../../../columns/places.ts';
 import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
 import type { Column } from '../elements/field-column.tsx';
@@ -65,7 +65,18 @@ export function DiskList({ server }: { server?: string }) {
             items={disks}
             keyOf={nameOf}
             fields={diskFields}
-            looks={server === undefined ? {} : { server: false }}
+            looks={{
+              server: server === undefined && {},
+              use: {
+                cell: (disk) => (
+                  <>
+                    {disk.use}
+                    <small class="why">{noteOn(disk)}</small>
+                  </>
+                ),
+              },
+              note: false,
+            }}
             onPhone={['device', 'use', ...(server === undefined ? [] : ['serial'])]}
             columns={disks.some(canAdd) ? [selectColumn] : []}
           />
