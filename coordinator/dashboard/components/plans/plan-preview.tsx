@@ -121,8 +121,8 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
       <Stakes of={plan?.stakes} />
-      <Risks of={plan?.risks} />
       {plan !== null && <Waits of={preview.waits} />}
+      <Risks of={plan?.risks} />
       {plan !== null && needsName && <FormFields form={confirmation} layout="rows" />}
       <p class="actions">
         {plan !== null && (
