@@ -50,7 +50,7 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
     audit: store.audit,
     now: clock.now,
     port,
-    salt: (await edges.ownCertificate()).keyPem,
+    salt: store.knownSecret('certificate') ?? '',
     groupRequests: edges.groupRequests,
   };
   const shared = { coordination, log, access, exposeProcess };
