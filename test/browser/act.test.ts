@@ -88,7 +88,9 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     const page = await open('#/policy/archive');
     await page.getByLabel('Free space threshold (%)').fill('70');
     await page.keyboard.press('Tab');
-    await page.getByText('target.freePercent (40) must be above level.freePercent (70)').waitFor();
+    await page
+      .getByText('Free space after an expansion (%) (40) must be above “Free space threshold (%)” (70)')
+      .waitFor();
     expect(await page.getByRole('button', { name: 'Save changes' }).count()).toBe(0);
     await press(page, 'Discard');
     await page.getByLabel('Mode', { exact: true }).selectOption('plan');
@@ -220,8 +222,8 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await press(page, 'CSV');
     const file = await (await download).createReadStream();
     const lines = (await file.toArray()).join('').split('\r\n');
-    expect(lines[0]).toMatch(/^id,name,kind,/);
-    expect(lines.slice(1, 5).map((line) => line.split(',')[1])).toEqual([
+    expect(lines[0]).toMatch(/^volume,kind,used,/);
+    expect(lines.slice(1, 5).map((line) => line.split(',')[0])).toEqual([
       'archive',
       'films',
       'home',

@@ -9,10 +9,19 @@ import { makeTokenText } from '../bearer-tokens.ts';
 import { addressesLike } from '../group/tell-addresses.ts';
 import { readLog } from '../read-log.ts';
 import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders } from '../versions.ts';
 import { AuditView } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
 import { pageQuery, writeCursor } from '../views/page.ts';
-import { NewTokenView, TokenId, TokenName, TokenView, viewToken } from '../views/token-view.ts';
+import {
+  ListedToken,
+  listToken,
+  NewTokenView,
+  TokenId,
+  TokenName,
+  TokenView,
+  viewToken,
+} from '../views/token-view.ts';
 import { journalPage, timeQuery } from './journal.ts';
 
 export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now, port, group }: Access) {
@@ -23,14 +32,15 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       operationId: 'listTokens',
       role: 'admin',
       summary: 'List tokens by name, including those that expired within the last 30 days',
-      response: { 200: Type.Object({ items: Type.Array(TokenView) }) },
-      handler: () => ({ items: tokens.list(now()).map(viewToken) }),
+      response: { 200: Type.Object({ items: Type.Array(ListedToken) }) },
+      handler: () => ({ items: tokens.list(now()).map((token) => listToken(token, now())) }),
     }),
 
     routes.post('/v1/tokens', {
       operationId: 'createToken',
       role: 'admin',
       summary: 'Create a token. Its text is only in this response',
+      headers: versionHeaders,
       body: Strict({
         name: TokenName,
         role: OneOf(accessRoles),
@@ -39,11 +49,16 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       response: { 201: NewTokenView },
       handler(request, reply) {
         const { name, role, lifeSeconds } = request.body;
-        const { text, id, secretHash } = makeTokenText();
         const createdAt = now();
+        const namesake = tokens
+          .list(createdAt)
+          .find((each) => each.name === name && each.expiresAt > createdAt);
+        requireVersion(request, namesake, `the token ${name}`);
+        const { text, id, secretHash } = makeTokenText();
         const expiresAt = createdAt + lifeSeconds * 1000;
         const token = { id, name, role, createdAt, createdBy: askerOf(request), expiresAt };
         tokens.add({ ...token, secretHash });
+        request.changes = [describeToken(token)];
         void reply.code(201);
         const asked = callerOf(request).port ?? port;
         return { ...viewToken(token), text, ...asked, ...(group && addressesLike(asked, group())) };
@@ -56,9 +71,11 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       summary: 'Revoke a token, with immediate effect',
       params: Strict({ id: TokenId }),
       response: { 200: TokenView },
-      handler({ params: { id } }) {
+      handler(request) {
+        const { id } = request.params;
         const token = tokens.remove(id);
         if (token === null) throw new MortarError('not-found', `unknown token ${id}`);
+        request.changes = [describeToken(token)];
         return viewToken(token);
       },
     }),
@@ -98,4 +115,8 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
       },
     }),
   ];
+}
+
+function describeToken({ name, id, role }: Pick<TokenView, 'name' | 'id' | 'role'>): string {
+  return `token ${name} (${id}), role ${role}`;
 }

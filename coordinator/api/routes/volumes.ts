@@ -22,6 +22,7 @@ import { outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
 import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
+import { isFull } from '../views/volume-standing.ts';
 import {
   decisionOn,
   PolicyView,
@@ -49,17 +50,18 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
   function setPolicy(
     request: FastifyRequest<{ Params: { name: VolumeName }; Querystring: ExpiryQuery }>,
     reply: FastifyReply,
-    policy: Policy,
+    own: Policy | null,
   ): PolicyView {
+    const policy = own ?? coordination.current().state.intent.defaults;
     const before = present(request.params.name);
     requireVersion(request, before);
     refuseUnknownPlaces(request, coordination.current(), { before: before.policy, after: policy });
     const problems = policyProblems(policy);
     if (problems.length > 0) throw new MortarError('bad-input', problems.join('; '));
     requireExpiryConfirmed(request.query, risksOfPolicy(coordination.current(), before.volume, policy));
-    coordination.setPolicy(before.volume, policy, askerOf(request));
+    coordination.setPolicy(before.volume, own, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
-    const after = withVersion(reply, { volume: before.volume, policy, isDefault: false });
+    const after = withVersion(reply, { volume: before.volume, policy, isDefault: own === null });
     return { ...after, ...viewWarning(policy, before.volume) };
   }
 
@@ -147,13 +149,25 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
       response: { 200: ChangedPolicy },
       handler: (request, reply) => setPolicy(request, reply, changedPolicy(defaultPolicy, request.body)),
     }),
+
+    routes.delete('/v1/volumes/:name/policy', {
+      operationId: 'resetPolicy',
+      role: 'operator',
+      summary: 'Return a volume to the default policy, which it then follows',
+      params,
+      querystring: ExpiryQuery,
+      headers: versionHeaders,
+      body: Strict({}),
+      response: { 200: ChangedPolicy },
+      handler: (request, reply) => setPolicy(request, reply, null),
+    }),
   ];
 }
 
 function sortKey(current: Current, volume: ClusterVolume, order: (typeof orders)[number]): string {
   if (order === 'name') return byName(volume);
   if (order === 'fullest') return fullestFirst(volume);
-  const at = outOfSpaceAt(current, volume)?.likely ?? 8.64e15;
+  const at = isFull(current, volume) ? 0 : (outOfSpaceAt(current, volume)?.likely ?? 8.64e15);
   return keyOfParts(String(at).padStart(16, '0'), fullestFirst(volume));
 }
 

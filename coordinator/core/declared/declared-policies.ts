@@ -12,7 +12,7 @@ import { describeAlias, type VolumeName } from '../../../shared/model/names.ts';
 import type { Policy } from '../../../shared/model/policy/policy.ts';
 import { policyProblems } from '../../../shared/model/policy/policy-problems.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
-import { readPolicyTable, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
+import { readDeclaredPolicy, writePolicyTable } from '../../../shared/model/policy/policy-table.ts';
 import type { State } from '../cluster/state.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import type { DeclarationChange } from './declaration-change.ts';
@@ -34,7 +34,7 @@ export function declaredPolicies(state: State, cluster: DeclaredCluster): Declar
   for (const [index, { name: volume, policy: table }] of cluster.volumes.entries()) {
     if (table === undefined) continue;
     const before = policyOf(state, volume);
-    const { policy } = readPolicyTable(before, table);
+    const { policy } = readDeclaredPolicy(before, table);
     const parts = changedSettings(before, policy);
     if (parts.length === 0) continue;
     policies.push({ volume, policy });

@@ -1,21 +1,23 @@
 // The notification targets: their delivery status, a test, and changes.
 import { useState } from 'preact/hooks';
-import type { Notified, Tested } from '../../../shared/model/findings/notification.ts';
+import type { Tested } from '../../../shared/model/findings/notification.ts';
 import type { ListedTarget } from '../../api/views/notification-view.ts';
+import { targetFields } from '../../columns/findings.ts';
 import { useMay } from '../client/caller.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
-import { TargetForm } from '../components/cluster/target-form.tsx';
+import { useForm } from '../client/use-form.ts';
+import { ChangeTarget, NewTarget } from '../components/cluster/target-form.tsx';
 import { Answered } from '../components/elements/answered.tsx';
-import { Badge } from '../components/elements/badge.tsx';
-import { Ago, Since } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Action, DeleteAction } from '../components/forms/action.tsx';
 import { ListTitle } from '../components/forms/list-title.tsx';
 
 export function NotificationsScreen() {
-  /** The target that is being changed. */
-  const [edited, edit] = useState<string | null>(null);
+  // The name of the target that is being changed is a draft too, so a link does not close its form.
+  const edited = useForm('changed target', { name: { label: 'Target' } });
+  const edit = (name: string) => edited.set('name', name);
+  const { name } = edited.values;
   const isAdmin = useMay('admin');
   return (
     <>
@@ -23,21 +25,13 @@ export function NotificationsScreen() {
         text="Notifications"
         label="Add target"
         needs="admin"
-        form={(close) => <TargetForm existing={null} onClose={close} />}
+        form={(close) => <NewTarget onClose={close} />}
       />
+      {isAdmin && name !== '' && <ChangeTarget key={name} name={name} onClose={edited.discard} />}
       <Answered to={useAnswer(questions.notified())}>
         {({ items }) => <Targets targets={items} onEdit={isAdmin ? edit : null} />}
       </Answered>
-      {edited !== null && <Change key={edited} name={edited} onClose={() => edit(null)} />}
     </>
-  );
-}
-
-function Change({ name, onClose }: { name: string; onClose: () => void }) {
-  return (
-    <Answered to={useAnswer(questions.notificationTarget(name))}>
-      {(settings, at) => <TargetForm key={at} existing={{ name, settings }} onClose={onClose} />}
-    </Answered>
   );
 }
 
@@ -58,12 +52,10 @@ function Targets({ targets, onEdit }: Props) {
       items={targets}
       nothing={`No notification targets. ${advice}`}
       keyOf={({ name }) => name}
+      fields={targetFields}
+      looks={{ 'failing-since': false, error: false }}
+      isExplained
       columns={[
-        { title: 'Name', cell: ({ name }) => name },
-        { title: 'Address', isExtra: true, cell: ({ address }) => <span class="long">{address}</span> },
-        { title: 'State', cell: (target) => <State target={target} /> },
-        { title: 'Pending', isNumber: true, isExtra: true, cell: ({ waiting }) => waiting },
-        { title: 'Last delivered', isExtra: true, cell: ({ deliveredAt }) => <Ago at={deliveredAt} /> },
         {
           title: 'Action',
           cell: ({ name, isEditable }) => (
@@ -88,16 +80,6 @@ function Targets({ targets, onEdit }: Props) {
         },
       ]}
     />
-  );
-}
-
-function State({ target: { failingSince, problem } }: { target: Notified }) {
-  if (failingSince === null) return <Badge tone="good">OK</Badge>;
-  return (
-    <>
-      <Badge tone="critical">failing</Badge> <Since at={failingSince} />
-      {problem !== null && <p class="long refusal">{problem}</p>}
-    </>
   );
 }
 

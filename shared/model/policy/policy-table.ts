@@ -8,9 +8,16 @@ import { invalidPlaces } from '../../lib/invalid-places.ts';
 import { type PlacedProblem, pathOf, pointerOf, valueAt } from '../../lib/json-pointer.ts';
 import { isRecord } from '../../lib/merge-patch.ts';
 import { readValue } from '../../lib/read-value.ts';
+import { isSameJson } from '../../lib/same-json.ts';
 import { isSize, schemaAt } from '../../lib/schema-shape.ts';
-import { Policy } from './policy.ts';
-import { changedPolicy, type PolicyChange, readSetting, withSetting } from './policy-change.ts';
+import { defaultPolicy, Policy } from './policy.ts';
+import {
+  changedPolicy,
+  type PolicyChange,
+  readSetting,
+  withoutEmptiedParts,
+  withSetting,
+} from './policy-change.ts';
 import { entriesOf, isNone } from './policy-settings.ts';
 
 export interface PolicyReading {
@@ -42,7 +49,7 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
       problems.push({ pointer: pointerOf(path), sentence: error.message });
     }
   }
-  const policy = changedPolicy(base, change);
+  const policy = changedPolicy(base, withoutEmptiedParts(change));
   const invalid = invalidPlaces(Policy, Value.Errors(Policy, policy), policy);
   for (const { pointer, detail } of invalid) {
     // Only the newer program knows the values of its settings.
@@ -61,6 +68,20 @@ export function writePolicyTable(policy: Policy): Record<string, unknown> {
       typeof value === 'number' && isSize(schemaAt(Policy, key.split('.'))) ? writeBytes(value) : value,
     ]),
   );
+}
+
+/** Reads the table of a declared volume. With `others = "default"`, missing settings get their default instead of keeping their value. */
+export function readDeclaredPolicy(present: Policy, table: Readonly<Record<string, unknown>>): PolicyReading {
+  const { others, ...settings } = table;
+  return others === 'default' ? readPolicyTable(defaultPolicy, settings) : readPolicyTable(present, table);
+}
+
+/** Returns a table of writePolicyTable without its default values. For readDeclaredPolicy, it means the same. */
+export function shortenPolicyTable(table: Record<string, unknown>): Record<string, unknown> {
+  if (!isSameJson(table, writePolicyTable(readPolicyTable(defaultPolicy, table).policy))) return table;
+  const defaults = writePolicyTable(defaultPolicy);
+  const own = Object.entries(table).filter(([key, value]) => !isSameJson(value, defaults[key]));
+  return { ...Object.fromEntries(own), others: 'default' };
 }
 
 /** Returns the meaning of `value` for a setting. TOML has no null, so an empty list also means "none". */

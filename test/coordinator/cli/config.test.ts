@@ -29,7 +29,7 @@ test('one that was changed by hand shows the difference, and exits with 2', asyn
   const { code, stdout } = await runMortar(['config', 'gluster2'], { url });
   expect([code, stdout]).toEqual([
     2,
-    `gluster2: generation 1, applied; manual changes are reverted\n/etc/hosts: drifted\n${block}${sentence}`,
+    `gluster2: generation 1, drifted; manual changes are reverted\n/etc/hosts: drifted\n${block}${sentence}`,
   ]);
 });
 
@@ -102,6 +102,6 @@ test('a firewall is shown with who may reach what, and export keeps it', async (
     /^the table inet mortar of nftables: unknown\n {2}closed to other hosts: glusterd, bricks, NATS on port 4222\n {2}open to: 10\.0\.0\.1, 10\.0\.0\.2, .*10\.9\.0\.0\/16\n/m,
   );
   expect((await runMortar(['export'], { url })).stdout).toContain(
-    '[firewall]\nmanage = true\nallow = [ "10.9.0.0/16" ]\nnats_on = [ "gluster1" ]\nnats_port = 4222\n',
+    '[firewall]\nallow = [ "10.9.0.0/16" ]\nnats_on = [ "gluster1" ]\nnats_port = 4222\n',
   );
 });
