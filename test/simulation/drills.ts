@@ -222,6 +222,7 @@ const drillOf: { readonly [K in StepKind]: DrillName | null } = {
   'probe-peer': 'declaration',
   'create-volume': 'declaration',
   'set-option': 'declaration',
+  'reset-option': null,
   'start-volume': 'declaration',
   'stop-volume': 'deletion',
   'delete-volume': 'deletion',

@@ -94,6 +94,7 @@ const commands = {
   'grow films': plan({ kind: 'grow', volume: films }),
   'shrink films': plan({ kind: 'shrink', volume: films, subvolume: null }),
   'set films': plan({ kind: 'change-options', volume: films, options: { [option]: '64MB' } }),
+  'reset films': plan({ kind: 'reset-options', volume: films, options: [option] }),
   'allow films': plan({ kind: 'change-access', volume: films, change: 'only', clients: ['10.9.0.0/16'] }),
   'policy films'(api) {
     api.setPolicy(films, { ...defaultPolicy, holdSeconds: 12, forecast: null }, 'ann');
@@ -191,6 +192,7 @@ async function expectSettled(api: Coordination, after: string): Promise<void> {
       ...(volume.status === 'stopped' && { stopped: true }),
     })),
   );
+  expect(file.volumes[0]?.options[option], after).toBe(cluster.volumes[0]?.volume.options[option]);
   const pools = cluster.servers.flatMap(({ gluster }) =>
     gluster?.peers.length ? [gluster.uuid, ...gluster.peers.map(({ uuid }) => uuid)].sort().join() : [],
   );
@@ -223,6 +225,7 @@ test.each<CommandName[]>([
   ['disk add g5', 'retire g5', 'disk add g6', 'retire g3'],
   ['share create', 'share delete', 'apply', 'retire g3'],
   ['apply', 'create home', 'shrink home'],
+  ['apply', 'set films', 'reset films'],
   ['apply', 'create home with two copies', 'add copies to home', 'policy films'],
 ])('%s, %s, %s', limit, async (...names) => {
   expect(await runCommands(names)).toEqual([]);

@@ -40,7 +40,7 @@ import { purgeBrick } from '../work/volumes/purge-brick.ts';
 import { fixLayout, rebalanceStop } from '../work/volumes/rebalance.ts';
 import { removeBrickCommit, removeBrickStart, removeBrickStop } from '../work/volumes/remove-brick.ts';
 import { replaceBrick } from '../work/volumes/replace-brick.ts';
-import { setOption, setThrottle } from '../work/volumes/set-option.ts';
+import { resetOption, setOption, setThrottle } from '../work/volumes/set-option.ts';
 import { createSnapshot, deleteSnapshot } from '../work/volumes/snapshots.ts';
 import { startVolume } from '../work/volumes/start-volume.ts';
 import { upkeepVerbs } from '../work/volumes/upkeep.ts';
@@ -97,6 +97,7 @@ export const verbs: { [K in StepKind]: Verb<K, VerbEdges> } = {
   'delete-volume': deleteVolume,
   'purge-brick': purgeBrick,
   'set-option': setOption,
+  'reset-option': resetOption,
   'set-share': setShare,
   'create-session': createSession,
   'start-session': startSession,

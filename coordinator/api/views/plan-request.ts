@@ -42,6 +42,7 @@ export const PlanRequestBody = Strict({
       'create-snapshot',
       'delete-snapshot',
       'change-options',
+      'reset-options',
       'change-access',
       'start-volume',
       'stop-volume',
@@ -49,7 +50,7 @@ export const PlanRequestBody = Strict({
     ] as const,
     {
       description:
-        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume` and `moveBusy`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `change-access` requires one of `allow`, `addedClients` and `removedClients`; `delete-volume` requires `confirm` and the role admin',
+        '`replace-brick` requires `brick` and accepts `onto`, the place for the new brick; `shrink` accepts `subvolume` and `moveBusy`; `rebalance` accepts `layoutOnly` or `throttle`; `geo-replicate` requires `target` and accepts `from`; `create-snapshot` accepts `snapshot`, and `delete-snapshot` requires it; `change-options` requires `options`; `reset-options` requires `resetOptions`; `change-access` requires one of `allow`, `addedClients` and `removedClients`; `delete-volume` requires `confirm` and the role admin',
     },
   ),
   brick: Type.Optional(BrickName),
@@ -68,6 +69,13 @@ export const PlanRequestBody = Strict({
   from: Type.Optional(ServerName),
   snapshot: Type.Optional(Type.String({ maxLength: 255, description: 'Name of the snapshot' })),
   options: Type.Optional(Options),
+  resetOptions: Type.Optional(
+    Type.Array(Type.String({ maxLength: 128 }), {
+      minItems: 1,
+      maxItems: 100,
+      description: 'Options that get their default again',
+    }),
+  ),
   allow: Clients(
     'All clients of the volume besides its servers and the hosts of its declared mounts; `*` opens it to all hosts',
   ),
@@ -94,6 +102,13 @@ export function planRequestIn(
         throw new MortarError('bad-input', 'the goal change-options requires options');
       refuseProblems(optionProblems({ name: volume, options }, ''));
       return { kind: goal, volume, options };
+    case 'reset-options': {
+      const { resetOptions, ...others } = fields;
+      refuse(goal, others);
+      if (resetOptions === undefined)
+        throw new MortarError('bad-input', 'the goal reset-options requires resetOptions');
+      return { kind: goal, volume, options: resetOptions };
+    }
     case 'change-access': {
       const { allow, addedClients, removedClients, ...others } = fields;
       refuse(goal, others);

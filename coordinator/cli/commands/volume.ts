@@ -1,4 +1,4 @@
-// `mortar volume create|allow|set|start|stop|delete|purge`. Without one of these words, it is `mortar volumes`.
+// `mortar volume create|allow|set|reset|start|stop|delete|purge`. Without one of these words, it is `mortar volumes`.
 
 import { Option } from 'commander';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -87,6 +87,11 @@ export function addVolumeCommand(program: MortarCommand): void {
     .action((volume: string, words: string[], _, command: MortarCommand) =>
       carryOut(command, plansPath(volume), { goal: 'change-options', options: optionsIn(words) }, announce),
     );
+
+  add('reset <volume> <option...>', 'Give options of a volume their default again').action(
+    (volume: string, resetOptions: string[], _, command: MortarCommand) =>
+      carryOut(command, plansPath(volume), { goal: 'reset-options', resetOptions }, announce),
+  );
 
   add('start <volume>', 'Start a volume').action((volume: string, _, command: MortarCommand) =>
     carryOut(command, plansPath(volume), { goal: 'start-volume' }),

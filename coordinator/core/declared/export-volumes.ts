@@ -10,7 +10,7 @@ import {
 } from '../../../shared/model/declared/declared-volumes.ts';
 import { longestNewName } from '../../../shared/model/names.ts';
 import { lazyOpenOption, ownLazyOpenValue } from '../../../shared/model/volume/lazy-open.ts';
-import { whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
+import { optionsOfGluster, whyNeverSet } from '../../../shared/model/volume/unsettable-options.ts';
 import {
   isSameValue,
   isVolumeOption,
@@ -26,15 +26,6 @@ import { type Cluster, type ClusterVolume, volumesNamed } from '../cluster/clust
 import { reserveOption } from '../cluster/space/root-reserve.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
 import { withoutSuspension } from '../redundancy/health-check.ts';
-
-/** Options that Gluster itself sets when it creates a volume. */
-const ownOptions: ReadonlySet<string> = new Set([
-  'nfs.disable',
-  'transport.address-family',
-  'storage.fips-mode-rchecksum',
-  'cluster.granular-entry-heal',
-  'performance.client-io-threads',
-]);
 
 /** Options that plans adjust unless they are declared. A renewed export must not pin them. */
 const optionsOfPlans: ReadonlySet<string> = new Set([
@@ -123,7 +114,7 @@ function declarationOf({ volume, subvolumes }: ClusterVolume): DeclaredVolume {
     .map(([option, value]) => [option, option === allowOption ? withoutShareAccess(value) : value] as const)
     .filter(
       ([option, value]) =>
-        !ownOptions.has(option) &&
+        !optionsOfGluster.has(option) &&
         !(option === lazyOpenOption && value === ownLazyOpenValue) &&
         isVolumeOption(option) &&
         value.length <= longestOptionValue &&

@@ -102,6 +102,10 @@ function changedBy(volume: DeclaredVolume, goal: Goal, step: Step): DeclaredVolu
     const { stopped: _, ...started } = volume;
     return started;
   }
+  if (step.kind === 'reset-option') {
+    const { [step.option]: _, ...options } = volume.options;
+    return { ...volume, options };
+  }
   if (goal.kind !== 'change-options' || step.kind !== 'set-option' || step.option === ownHostsOption)
     return volume;
   // A declaration cannot have both lists.

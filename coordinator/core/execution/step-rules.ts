@@ -30,7 +30,7 @@ import {
 } from './rules/server-rules.ts';
 import { createSessionRule, startSessionRule } from './rules/session-rules.ts';
 import { setShareRule } from './rules/set-share-rule.ts';
-import { setOptionRule, setThrottleRule, startVolumeRule } from './rules/setting-rules.ts';
+import { resetOptionRule, setOptionRule, setThrottleRule, startVolumeRule } from './rules/setting-rules.ts';
 import { createSnapshotRule, deleteSnapshotRule } from './rules/snapshot-rules.ts';
 import { upkeepRules } from './rules/upkeep-rules.ts';
 import { wasteRules } from './rules/waste-rules.ts';
@@ -72,6 +72,7 @@ export const stepRules: { readonly [K in StepKind]: StepRule<K> } = {
   'purge-brick': purgeBrickRule,
   ...savedRules,
   'set-option': setOptionRule,
+  'reset-option': resetOptionRule,
   'set-share': setShareRule,
   'create-session': createSessionRule,
   'start-session': startSessionRule,

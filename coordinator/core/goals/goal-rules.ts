@@ -27,6 +27,7 @@ import { purgeVolumeGoal } from './purge-volume-goal.ts';
 import { rebalanceGoal } from './rebalance-goal.ts';
 import { repairGoal } from './repairs/repair-goal.ts';
 import { replaceBrickGoal } from './replace-brick-goal.ts';
+import { resetOptionsGoal } from './reset-options-goal.ts';
 import { restoreSavedGoal } from './restore-saved-goal.ts';
 import { retireGoal } from './retire-goal.ts';
 import { setOptionsGoal } from './set-options-goal.ts';
@@ -48,6 +49,7 @@ const goalRules: { readonly [K in GoalKind]: GoalRule<K> } = {
   'create-volume': createVolumeGoal,
   'set-options': setOptionsGoal,
   'change-options': changeOptionsGoal,
+  'reset-options': resetOptionsGoal,
   'change-access': changeAccessGoal,
   'start-volume': volumeStatusGoal,
   'stop-volume': volumeStatusGoal,

@@ -56,6 +56,13 @@ export const changeGoals = [
     steps: ['set-option'],
     traits: ['cutsOffClients'],
   }),
+  defineGoal('reset-options', {
+    request: { ...byName, options: Texts },
+    fields: { ...ofVolume, options: Texts },
+    describe: ({ volume }) => `reset options of ${volume}`,
+    prefix: 'options',
+    steps: ['reset-option'],
+  }),
   /** Changes who may mount the whole volume. */
   defineGoal('change-access', {
     request: { ...byName, ...ofAccess },

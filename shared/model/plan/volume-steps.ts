@@ -21,6 +21,8 @@ export type FormerBrick = Static<typeof FormerBrick>;
 /** The ID is null in a plan that also creates the volume. The order then contains the new ID. */
 const onNewVolume = { server: ServerName, volume: VolumeName, volumeId: Nullable(VolumeId) };
 
+const OptionName = Type.String({ maxLength: 128, pattern: '^[a-z][A-Za-z0-9_-]*(\\.[A-Za-z0-9_-]+)+$' });
+
 export const volumeSteps = [
   /** Creates a volume without starting it. */
   defineStep('create-volume', {
@@ -46,11 +48,16 @@ export const volumeSteps = [
   defineStep('set-option', {
     fields: {
       ...onNewVolume,
-      option: Type.String({ maxLength: 128, pattern: '^[a-z][A-Za-z0-9_-]*(\\.[A-Za-z0-9_-]+)+$' }),
+      option: OptionName,
       value: Type.String({ minLength: 1, maxLength: 65_536, pattern: optionValue }),
     },
     describe: ({ volume, option, value }) => `set ${option} of ${volume} to ${value}`,
     traits: ['isSetting'],
+  }),
+  defineStep('reset-option', {
+    fields: { ...onVolume, option: OptionName },
+    describe: ({ volume, option }) => `reset ${option} of ${volume} to its default`,
+    traits: ['isHarmless', 'isSetting'],
   }),
   /** Gives a share its directory and its limit, or takes them away. It runs on a server with a brick of the volume. */
   defineStep('set-share', {

@@ -63,6 +63,23 @@ export function whyNeverSet(volume: string, option: string, value: string): stri
     : `Gluster has a command of its own for ${option}: leave it out, and run gluster volume ${command}`;
 }
 
+/** Options that Gluster itself sets when it creates a volume. */
+export const optionsOfGluster: ReadonlySet<string> = new Set([
+  'nfs.disable',
+  'transport.address-family',
+  'storage.fips-mode-rchecksum',
+  'cluster.granular-entry-heal',
+  'performance.client-io-threads',
+]);
+
+/** Returns why the option cannot be reset, with the alternative. Null if it can. */
+export function whyNeverReset(volume: string, option: string): string | null {
+  if (option === 'auth.allow') return `to admit all hosts, run mortar volume allow ${volume} --all`;
+  if (optionsOfGluster.has(option) || option === 'features.quota-deem-statfs')
+    return `Gluster gives ${option} a value itself, so it cannot be reset: set the one that you want`;
+  return whyNeverSet(volume, option, 'off') ?? whyNotAfterStart(volume, option, 'off');
+}
+
 /** Returns why the option cannot be set after the first start of the volume, with the alternative. Null if it can. */
 export function whyNotAfterStart(volume: string, option: string, value: string): string | null {
   const commands = beforeStart[option]?.(volume, option, value);

@@ -8,7 +8,7 @@ const path = '/bricks/b1/vol1' as AbsolutePath;
 const target = { user: 'geo', host: 'backup1' as HostName, volume: 'vol1' as VolumeName };
 
 export const upkeepExamples: {
-  readonly [K in UpkeepStep['kind'] | 'set-option']: readonly VerbExample<K>[];
+  readonly [K in UpkeepStep['kind'] | 'set-option' | 'reset-option']: readonly VerbExample<K>[];
 } = {
   'set-option': [
     {
@@ -17,6 +17,16 @@ export const upkeepExamples: {
         ...{ kind: 'set-option', server: self, ...volumeIn(pool) },
         ...{ option: 'performance.cache-size', value: '512MB' },
       }),
+    },
+  ],
+  'reset-option': [
+    {
+      name: 'reset an option',
+      async prepare({ pool, gluster }) {
+        const option = 'performance.cache-size';
+        await gluster(`volume set vol1 ${option} 512MB`);
+        return { kind: 'reset-option', server: self, ...volumeIn(pool), option };
+      },
     },
   ],
   'force-start': [

@@ -17,6 +17,18 @@ export const setOption: Verb<'set-option'> = {
   },
 };
 
+export const resetOption: Verb<'reset-option'> = {
+  async isDone({ volume, volumeId, option }, { gluster }) {
+    const found = await gluster.readVolume(volume);
+    return found?.id === volumeId && found.options[option] === undefined;
+  },
+
+  apply(step, edges) {
+    const { volume, option } = step;
+    return changeVolume(step, ['volume', 'reset', volume, option], `reset ${option} of ${volume}`, edges);
+  },
+};
+
 /** Sets how many files a rebalance or removal moves at a time. This is a persistent option of the volume. */
 export const setThrottle: Verb<'set-throttle'> = {
   isDone: (step, edges) => setOption.isDone(asOption(step), edges),

@@ -16,13 +16,19 @@ import { livingMembers, poolOf } from '../../pool/pool.ts';
 import { observeChange } from '../observe-change.ts';
 import { changeByCommand, poolServers, type StepRule, type VolumeStep, volumeOfStep } from '../step-rule.ts';
 
-type SettingKind = 'set-option' | 'set-throttle' | 'start-volume';
+type SettingKind = 'set-option' | 'reset-option' | 'set-throttle' | 'start-volume';
 
 export const setOptionRule = ruleOf<'set-option'>(
   ({ option, value }) => `${option} = ${value}`,
   ({ options }, { option, value }) => isSameValue(option, options[option] ?? '', value),
   (cluster, volume, { option }) => gatesWithoutOptions(cluster, volume, [option]),
   setsAccess,
+);
+
+export const resetOptionRule = ruleOf<'reset-option'>(
+  ({ option }) => `the reset of ${option}`,
+  ({ options }, { option }) => options[option] === undefined,
+  (cluster, volume, { option }) => gatesWithoutOptions(cluster, volume, [option]),
 );
 
 export const startVolumeRule = ruleOf<'start-volume'>(

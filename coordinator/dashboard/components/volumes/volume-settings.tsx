@@ -62,7 +62,7 @@ export function VolumeClients({ volume: { clients = [], areClientsKnown } }: Pro
 
 const optionFields = {
   option: { label: 'Option', keys: ['options'], placeholder: 'performance.cache-size', isRequired: true },
-  value: { label: 'Value', placeholder: '512MB', isRequired: true },
+  value: { label: 'Value', placeholder: '512MB' },
 };
 
 export function VolumeOptions({ volume: { name, options } }: Props) {
@@ -73,6 +73,7 @@ export function VolumeOptions({ volume: { name, options } }: Props) {
     goal: 'change-options',
     options: { [option.trim()]: value.trim() },
   });
+  const reset = planFor(name, 'Preview reset', { goal: 'reset-options', resetOptions: [option.trim()] });
   return (
     <Section title="Options">
       <Table
@@ -86,7 +87,7 @@ export function VolumeOptions({ volume: { name, options } }: Props) {
       />
       {isOperator && <FormFields form={form} />}
       <div class="actions">
-        <PlanPreview form={form} choices={[change]} />
+        <PlanPreview form={form} choices={[change, reset]} />
       </div>
     </Section>
   );

@@ -332,7 +332,7 @@ describe('an open volume', () => {
     world.settle();
     world.settle(30_000);
     const lists = world.pool.orders.flatMap(({ step }) =>
-      'option' in step && step.option === 'auth.allow' ? step.value : [],
+      'value' in step && step.option === 'auth.allow' ? step.value : [],
     );
     expect(lists).toEqual([
       expect.stringMatching(/^\/\([^*]*10\.0\.6\.7[^*]*\),\/shares\/photos\(10\.0\.5\.\*\)$/),
