@@ -42,7 +42,6 @@ for n in $(seq 999); do
   echo $n >>/var/tmp/$2-$1; sleep 1
 done
 umount -l $at`;
-const appenders = wantsAllCases() ? [1, 2] : [];
 
 interface Round {
   readonly phase: 'before' | 'during' | 'after';
@@ -50,6 +49,8 @@ interface Round {
   readonly cut: readonly number[];
   /** The side whose disks the kernel happens to write just before. */
   readonly synced?: 'from' | 'to';
+  /** The servers that append to other files. Their syncs also make more of the move durable. */
+  readonly appenders?: readonly number[];
   /** The file has three names, and its subvolume leaves. */
   readonly isLinked?: true;
   /** What a client does with `$file` before the move is settled. */
@@ -77,7 +78,10 @@ const furtherRounds: readonly Round[] = [
   { phase: 'after', cut: all },
   { phase: 'after', cut: all, synced: 'from', client: 'replaces' },
 ];
-const rounds = [...usualRounds, ...(wantsAllCases() ? furtherRounds : [])];
+const busyRounds = (['before', 'during', 'after'] as const).flatMap((phase) =>
+  [[1], [2], all].map((cut): Round => ({ phase, cut, appenders: [1, 2] })),
+);
+const rounds = [...usualRounds, ...(wantsAllCases() ? [...furtherRounds, ...busyRounds] : [])];
 
 const actions = {
   reads: 'ls -l $file $file.a $file.b || true',
@@ -109,7 +113,7 @@ for (const distribution of triedDistributions())
       await on([1], 'fallocate -l 400M /bricks/ext4/filler');
       await createGuarded(mortar, volumes);
       await mortar.lab.server(1).writeFile('/usr/local/bin/setfattr', wrapper);
-      for (const n of appenders) await mortar.lab.server(n).writeFile('/var/tmp/appender', appender);
+      for (const n of all) await mortar.lab.server(n).writeFile('/var/tmp/appender', appender);
       await on([1], 'chmod 755 /usr/local/bin/setfattr');
     });
     afterAll(() => mortar?.stop());
@@ -120,7 +124,7 @@ for (const distribution of triedDistributions())
       await mortar.until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000);
     }
 
-    async function expectAppends(directory: string): Promise<void> {
+    async function expectAppends(directory: string, appenders: readonly number[]): Promise<void> {
       await on(
         appenders,
         `touch /var/tmp/quiet-${directory}; while pgrep -f '^[a-z/]*sh /var/tmp/appender'; do sleep 0.3; done`,
@@ -159,9 +163,10 @@ for (const distribution of triedDistributions())
     }
 
     test.for(rounds)(
-      '$phase, cut of $cut, $synced synced, client $client, linked $isLinked',
+      '$phase, cut of $cut, $synced synced, client $client, linked $isLinked, appenders $appenders',
       { timeout: 900_000 },
       async (round) => {
+        const { appenders = [] } = round;
         const directory = `round${rounds.indexOf(round)}`;
         const paths = (
           await inAll(
@@ -221,7 +226,7 @@ for (const distribution of triedDistributions())
           240_000,
         );
 
-        await expectAppends(directory);
+        await expectAppends(directory, appenders);
 
         let keptCopies = 0;
         for (const [at, volume] of volumes.entries()) {
