@@ -52,11 +52,13 @@ export function createPartReconciler<K extends PartKind>(
   return {
     async reconcile(wanted, { wasApplied, drift }) {
       const found = await part.look(wanted);
-      problem = found.kind === 'refused' ? found.sentence : null;
-      if (found.kind === 'pending') return false;
       const isEdited = found.kind === 'differs' && wasApplied;
       const isTolerated = isEdited && drift === 'report' && !part.isAlwaysRepaired;
-      if (found.kind !== 'differs' || isTolerated) return problem === null;
+      // The problem of the last write holds until the next one has ended.
+      if (found.kind !== 'differs' || isTolerated) {
+        problem = found.kind === 'refused' ? found.sentence : null;
+        return problem === null && found.kind !== 'pending';
+      }
       // An error, such as a full disk, must not stop the other parts.
       problem = await part.write(wanted).catch(describeFailure);
       if (problem === null && isEdited) {

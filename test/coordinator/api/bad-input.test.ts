@@ -227,8 +227,9 @@ describe('a plan', () => {
     expect(problem.errors).toEqual([
       {
         pointer: '/goal',
-        detail:
-          'must be "grow", "replace-brick", "shrink", "rebalance", "geo-replicate", "create-snapshot", "delete-snapshot", "change-options", "change-access", "start-volume", "stop-volume" or "delete-volume" (found "melt")',
+        detail: expect.stringMatching(
+          /^is unknown: "melt"; all possible values: grow, replace-brick, .*, delete-volume$/,
+        ),
       },
     ]);
   });

@@ -6,8 +6,10 @@ import type { Current } from '../../../coordinator/loop/current.ts';
 import { changedTopics, topicParts } from '../../../coordinator/loop/topic-parts.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { alikeServers, buildState, morning, policyWith } from '../../support/clusters/cluster-builder.ts';
-import { fixLayout, poolAt } from '../../support/plans/plan-in-flight.ts';
-import { stateOf } from '../../support/plans/simulated-pool.ts';
+import { approved, uneven } from '../../support/plans/rebalance-in-flight.ts';
+import { run } from '../../support/plans/removal-in-flight.ts';
+import { finishRebalances, stateOf } from '../../support/plans/simulated-pool.ts';
+import { changeMoves } from '../../support/reports/moves.ts';
 
 const state = buildState({ servers: alikeServers(3, { b1: {} }), volumes: {} });
 const gluster1 = state.servers.get('gluster1' as ServerName)!;
@@ -43,13 +45,13 @@ test.each([
 });
 
 test('a plan is another one as soon as its long work has come further, though its record stays as it is', () => {
-  const { pool } = poolAt(fixLayout);
-  const { vol1 } = pool.cluster.volumes;
+  const pool = approved(uneven);
+  run(pool, 5);
+  finishRebalances(pool);
+  run(pool, 3);
   const after = (files: number) => {
-    const rebalance = { taskId: 'task', status: 'fix-layout-started', files } as const;
-    return look(
-      stateOf({ ...pool, cluster: { ...pool.cluster, volumes: { vol1: { ...vol1!, rebalance } } } }),
-    );
+    changeMoves(pool.cluster, { files });
+    return look(stateOf(pool), pool.now);
   };
   expect(changedTopics(after(3), after(3))).not.toContain('plans');
   expect(changedTopics(after(3), after(4))).toContain('plans');
