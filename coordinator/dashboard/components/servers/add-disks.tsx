@@ -19,12 +19,14 @@ interface Props {
 
 export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
   const [isOpen, setOpen] = useOpen(`disks ${disks}`);
+  // The card of a finding can be drawn again at any time. If this stayed open, it would ask about disks that are added.
+  const close = (): void => setOpen(false);
   return (
     <div class="preview">
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         Add blank disks …
       </button>
-      {isOpen && <AddDisks disks={disks} onClose={() => setOpen(false)} />}
+      {isOpen && <AddDisks disks={disks} onAdded={close} onClose={close} />}
     </div>
   );
 }
@@ -66,7 +68,7 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
             path="/v1/disks"
             body={{ ...wanted, shown: preview.hash }}
             weight="grave"
-            form={form}
+            form={{ ...form, finish: async () => form.discard() }}
             onDone={() => {
               setDone(true);
               onAdded?.();
