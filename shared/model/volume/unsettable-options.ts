@@ -75,10 +75,10 @@ export const optionsOfGluster: ReadonlySet<string> = new Set([
 /** Returns why the option cannot be reset, with the alternative. Null if it can. */
 export function whyNeverReset(volume: string, option: string): string | null {
   if (option === 'auth.allow') return `to admit all hosts, run mortar volume allow ${volume} --all`;
-  if (option.startsWith('user.')) return `Gluster cannot reset ${option}: set another value`;
   if (optionsOfGluster.has(option) || option === 'features.quota-deem-statfs')
     return `Gluster gives ${option} a value itself, so it cannot be reset: set the one that you want`;
-  return whyNeverSet(volume, option, 'off') ?? whyNotAfterStart(volume, option, 'off');
+  const ofUser = option.startsWith('user.') ? `Gluster cannot reset ${option}: set another value` : null;
+  return whyNeverSet(volume, option, 'off') ?? whyNotAfterStart(volume, option, 'off') ?? ofUser;
 }
 
 /** Returns why the option cannot be set after the first start of the volume, with the alternative. Null if it can. */

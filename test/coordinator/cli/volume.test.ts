@@ -121,6 +121,7 @@ test.each<[line: string, state: StateName, code: number, words: RegExp]>([
   ['reset films performance.nl-cach', 'tuned', 2, /did you mean performance.nl-cache/],
   ['reset films auth.allow', 'tuned', 2, /volume allow films --all/],
   ['reset films user.mortar-hosts', 'tuned', 2, /Mortar keeps/],
+  ['reset films user.colour', 'tuned', 2, /Gluster cannot reset user.colour/],
   ['stop films', 'connected', 1, /in use by 10\.0\.5\.7.*not confirmed/s],
   ['stop films', 'replicated', 2, /geo-replication must stop first/],
   ['delete films --dry-run', 'unused', 0, /100 GiB → 0 B, 3 → 0 bricks/],
