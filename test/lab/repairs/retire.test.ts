@@ -5,7 +5,14 @@ import { makeVolume, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
 import { triedDistributions } from '../machinery/tried-distributions.ts';
-import { carryOut, type MortarLab, startMortarLab, startPlan, writerProgram } from '../mortar.ts';
+import {
+  carryOut,
+  type MortarLab,
+  planLimitMs,
+  startMortarLab,
+  startPlan,
+  writerProgram,
+} from '../mortar.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -81,7 +88,9 @@ describeLab('a live server with a brick that cannot be spared', () => {
   const healEvery = (volume: string, seconds: number) =>
     mortar.lab.server(1).sh(`gluster volume set ${volume} cluster.heal-timeout ${seconds}`);
 
-  test('is retired with its whole subvolume, although its disks are nearly full', async () => {
+  test('is retired with its whole subvolume, although its disks are nearly full', {
+    timeout: 4 * planLimitMs,
+  }, async () => {
     const [first, , third] = mortar.lab.servers;
     if (first === undefined || third === undefined) throw new Error('the lab has four servers');
     const shape = 'disperse 2+1';
@@ -95,7 +104,13 @@ describeLab('a live server with a brick that cannot be spared', () => {
       `${writerProgram} write ${mountPoint} /var/tmp/list.jsonl ${bytes} 1000000000`,
     );
     expect(JSON.parse(written)).toMatchObject({ error: null });
-    const plan = await carryOut(mortar, `/v1/servers/${third.name}/plans`, { goal: 'retire' });
+    // Each of some 400 files is guarded and synced.
+    const plan = await carryOut(
+      mortar,
+      `/v1/servers/${third.name}/plans`,
+      { goal: 'retire' },
+      3 * planLimitMs,
+    );
     expect(plan).toMatchObject({ status: 'done', goal: 'retire' });
     expect(plan.steps.map(({ step }: { step: { kind: string } }) => step.kind)).toContain('add-brick');
     expect(await first.sh('gluster pool list')).not.toContain(third.name);
