@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto';
 import { closeSync, constants, openSync } from 'node:fs';
 import { MortarError } from '../../../shared/lib/errors.ts';
-import { attribute } from './attributes.ts';
+import { attribute, hasLinkMode } from './attributes.ts';
 import {
   type Attributes,
   type Entry,
@@ -100,6 +100,13 @@ export function withPinned<T>(entry: Entry, use: (descriptor: number) => T): T |
   } finally {
     closeSync(pinned);
   }
+}
+
+/** For an entry of a walk without attributes. A client can give a file the mode of a link file too. */
+export function pointsElsewhere(entry: Entry): boolean {
+  return (
+    hasLinkMode(entry) && withPinned(entry, (file) => attributeOf(file, attribute.linkTo) === null) !== true
+  );
 }
 
 /** Calls `use` with a descriptor for reading, which changes no time. Returns null unless the name still leads to the same regular file. */

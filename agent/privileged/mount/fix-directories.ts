@@ -9,7 +9,12 @@ import { asUuid, rootGfid } from '../brick/handles.ts';
 const [callsAtOnce, pathsPerCall] = [6, 50];
 const isGone = /: (No such file or directory|Stale file handle)$/;
 
-export const directoriesPerBatch = 4 * callsAtOnce * pathsPerCall;
+export function* batchesOf<T>(directories: Iterable<T>): Generator<T[], undefined> {
+  const batch: T[] = [];
+  for (const directory of directories)
+    if (batch.push(directory) === 4 * callsAtOnce * pathsPerCall) yield batch.splice(0);
+  if (batch.length > 0) yield batch;
+}
 
 /** The mount at `root` needs `--aux-gfid-mount`. */
 export async function fixDirectories(root: string, gfids: readonly string[]): Promise<void> {

@@ -1,8 +1,9 @@
 // Moves all files off the subvolume of a brick, in rounds. It waits for files that are in use, however long that takes.
+import type { Clock } from '../../../../shared/runtime/clock.ts';
 import { coldMs, type Mover, movePass } from './move-pass.ts';
 import { describeStays, isPassing, type Stay } from './stays.ts';
 
-export interface Emptier extends Mover {
+export interface Emptier extends Mover, Pick<Clock, 'elapsed'> {
   /** Whether files that stay in use move anyway. */
   readonly takesBusy: boolean;
   /** `layouts` takes the hash ranges from the subvolume. `metadata` copies to the others what only its directories have. */
@@ -11,7 +12,8 @@ export interface Emptier extends Mover {
   say(message: string): Promise<void>;
 }
 
-const restMs = coldMs / 4;
+/** A round walks the brick twice, so it rests three times as long as it took if no file has moved. */
+const [shortestRestMs, rests] = [coldMs / 4, 3];
 /** Since the last move: rounds in which a file has stayed for a lasting reason. */
 const mostVainRounds = 3;
 
@@ -19,6 +21,7 @@ const mostVainRounds = 3;
 export async function emptyBrick(emptier: Emptier): Promise<string> {
   const need = 'all';
   for (let [round, vainRounds] = [0, 0]; ; round += 1) {
+    const beganAt = emptier.elapsed();
     // Without files, a batch settles all open moves.
     const before = await emptier.moveBatch({ files: [], need, isLenient: false, coldMs });
     await emptier.handOver('layouts');
@@ -31,6 +34,6 @@ export async function emptyBrick(emptier: Emptier): Promise<string> {
     vainRounds = files > 0 ? 0 : vainRounds + Number(!reasons.every(isPassing));
     if (vainRounds === mostVainRounds) return staying;
     await emptier.say(staying && `waiting for ${staying}`);
-    if (files === 0) await emptier.pause(restMs);
+    if (files === 0) await emptier.pause(Math.max(shortestRestMs, rests * (emptier.elapsed() - beganAt)));
   }
 }

@@ -27,10 +27,10 @@ import { type Applied, applyChange, refused, type Verb } from '../verb.ts';
 import { volumeOfStep } from '../volume-of-step.ts';
 import { readDoubts } from './doubtful-files.ts';
 import { emptyBrick } from './empty-brick.ts';
-import { createFilterKeeper } from './leaving-mark.ts';
 import type { Mover } from './move-pass.ts';
 import { relieveBrick } from './relieve-brick.ts';
 import { hasOpenMove } from './stamp-modes.ts';
+import { createFilterKeeper } from './volfile-filter.ts';
 
 type Move = Pick<BrickMove, 'id' | 'volume' | 'volumeId' | 'path'> &
   Pick<StepOf<'rebalance'>, 'isEmptying' | 'takesBusy'>;
@@ -118,6 +118,7 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
       const left = await emptyBrick({
         ...mover,
         takesBusy: move.takesBusy === true,
+        elapsed: () => clock.elapsed(),
         handOver: (what) => tools.runTask('hand-over', { ...task, what }, { timeoutMs: 7 * dayMs, unit }),
         say: (message) => jobs.setResult(brick, { ...say(message), failures: 0 }),
       });

@@ -6,7 +6,7 @@ import { describeError, MortarError } from '../../../../shared/lib/errors.ts';
 import { attribute, gfidIn, hasLinkMode, hasMoveBits, volumeIdIn } from '../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, pathOf, textOf } from '../../brick/entry.ts';
 import { withParkedEntries } from '../../brick/own-entries.ts';
-import { readAttributes, withPinned } from '../../brick/read-entry.ts';
+import { pointsElsewhere, readAttributes, withPinned } from '../../brick/read-entry.ts';
 import {
   forListing,
   pinnedPath,
@@ -40,7 +40,7 @@ export const leavingTasks = { 'find-left': findLeft, 'purge-brick': purge };
 function findLeft({ brick, volumeId }: LeavingBrick): LeftFiles {
   const doubtful: LeftFiles['doubtful'][number][] = [];
   for (const entry of openTree(brick, volumeId).walk(withParkedEntries)) {
-    if (isDirectory(entry) || (hasLinkMode(entry) && entry.status.size === 0)) continue;
+    if (isDirectory(entry) || (entry.status.size === 0 && pointsElsewhere(entry))) continue;
     const path = textOf(pathOf(entry));
     const gfid = gfidIfOldCopy(entry);
     if (gfid === null || doubtful.push({ path, gfid }) > mostOldCopies)

@@ -8,7 +8,7 @@ import { attribute, layoutShareIn } from '../../../brick/attributes.ts';
 import { asUuid, rootGfid } from '../../../brick/handles.ts';
 import { setAttribute } from '../../../brick/system-calls.ts';
 import { openTree, type Tree } from '../../../brick/tree.ts';
-import { directoriesPerBatch, fixDirectories } from '../../../mount/fix-directories.ts';
+import { batchesOf, fixDirectories } from '../../../mount/fix-directories.ts';
 import { asGluster, type MountSpec, withMount } from '../../../mount/mount.ts';
 import type { WholeGraph } from '../../../mount/volume-graph.ts';
 import { graphOf, type Pool, patiently } from './pool.ts';
@@ -35,15 +35,14 @@ export async function giveRootLayout(pool: Pool, brick: string): Promise<void> {
 export async function fixLayouts(
   pool: Pool,
   brick: string,
-  gfids: Iterator<string, undefined>,
+  gfids: Iterable<string>,
   report: (done: number) => Promise<void>,
 ): Promise<void> {
-  const next = (): string[] =>
-    Array.from({ length: directoriesPerBatch }, () => gfids.next().value ?? []).flat();
-  let [batch, done] = [next(), 0];
+  const batches = batchesOf(gfids);
+  let [batch, done] = [batches.next().value, 0];
   await patiently(mostAttempts, () =>
     withFixer(pool, async (fixAll) => {
-      for (; batch.length > 0; batch = next()) {
+      for (; batch !== undefined; batch = batches.next().value) {
         await fixAll(batch);
         expectFixed(openTree(brick, pool.request.volumeId), batch);
         done += batch.length;

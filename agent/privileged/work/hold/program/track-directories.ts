@@ -32,7 +32,7 @@ export interface Tracker extends Disposable {
   pass(tell: (...messages: Message[]) => Promise<void>): Promise<void>;
   count(): number;
   /** All gfids, beginning with the directories that have changed last. Those probably get the next files. */
-  busiestFirst(): Iterator<string, undefined>;
+  busiestFirst(): Iterable<string>;
   /** The gfids of the few directories that have changed last, if that was recently, without those at the paths `except`. */
   busy(except: readonly string[]): string[];
 }

@@ -15,9 +15,9 @@ import { textOf } from '../../../brick/entry.ts';
 import { asDigits } from '../../../brick/handles.ts';
 import { attributeOf, removeAttribute, setAttribute } from '../../../brick/system-calls.ts';
 import { pathOfDirectory } from '../../../brick/tree.ts';
-import { type Copy, hasGfid, withMounted } from '../../copies/executor/copy.ts';
+import { type Copy, withMounted } from '../../copies/executor/copy.ts';
 import { linkMode } from './file-state.ts';
-import { removeNames } from './hard-links.ts';
+import { holdersOf, pointTo, removeNames } from './hard-links.ts';
 import { type Copies, isLive } from './judge-copies.ts';
 import { changeCopies, modeOf, onEach } from './move-copies.ts';
 import type { MoveWork } from './move-mounts.ts';
@@ -27,7 +27,7 @@ export async function undoMove(record: MoveRecord, work: MoveWork): Promise<void
   const { gfid, source, destination } = record;
   await unmark(record, work);
   async function demote({ descriptor, pinned }: Copy): Promise<void> {
-    setAttribute(descriptor, attribute.linkTo, Buffer.from(`${source}\0`).toString('hex'));
+    pointTo(source, descriptor);
     await chmod(pinned, linkMode);
   }
   await changeCopies(destination, { gfid }, work, (copy) => modeOf(copy) !== linkMode, demote);
@@ -83,9 +83,7 @@ export async function promoteCopy(
   const { destination, gfid } = record;
   const { mode } = moved.find(isLive) ?? record.state;
   const wasLink = moved.some((copy) => copy?.mode === linkMode);
-  const holders = wasLink
-    ? await onEach(destination, { path: placeIn(record) }, work, (copy) => hasGfid(copy, gfid))
-    : [];
+  const holders = wasLink ? await holdersOf(destination, record, record, work) : [];
   const mayName = wasLink && !holders.some((isIt, at) => !isIt && names[at]);
   const isTaken = holders.includes(false);
   for (const [at, { client }] of work.bricksOf(destination).entries()) {

@@ -1,7 +1,7 @@
 // The task that lists the files of a brick in the order in which they move: the largest first, or for inodes the smallest.
-import { hasLinkMode } from '../../../brick/attributes.ts';
 import { type Entry, isDirectory, isFile, pathOf, textOf } from '../../../brick/entry.ts';
 import { isOwnEntry } from '../../../brick/own-entries.ts';
+import { pointsElsewhere } from '../../../brick/read-entry.ts';
 import { openTree } from '../../../brick/tree.ts';
 import type { Need } from './judge-room.ts';
 
@@ -57,7 +57,7 @@ export function findMovable({ brick, volumeId, need, after }: Listing): {
     need === 'all' ? !isDirectory(entry) : isFile(entry) && (need === 'inodes' || entry.status.size > 0);
   const skips = (entry: Entry): boolean => need !== 'all' && isOwnEntry(entry);
   for (const entry of openTree(brick, volumeId).walk({ skips, onUnreadable() {} })) {
-    if (!isWanted(entry) || hasLinkMode(entry)) continue;
+    if (!isWanted(entry) || pointsElsewhere(entry)) continue;
     const rank = rankOf(entry);
     if (linked.get(rank.inode)?.push(textOf(pathOf(entry)))) continue;
     if ((after !== null && compare(rank, after) <= 0) || (next !== null && compare(rank, next) > 0)) continue;

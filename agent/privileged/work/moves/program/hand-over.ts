@@ -3,12 +3,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { MortarError } from '../../../../../shared/lib/errors.ts';
 import { mapAtMost } from '../../../../../shared/runtime/map-at-most.ts';
 import { attribute, isOfDirectoryCopy, layoutShareIn } from '../../../brick/attributes.ts';
-import { isDirectory, textOf } from '../../../brick/entry.ts';
+import { isDirectory, pathOf, textOf } from '../../../brick/entry.ts';
 import { attributeOf, setModifiedAt } from '../../../brick/system-calls.ts';
 import { openTree, pathOfDirectory } from '../../../brick/tree.ts';
 import { type Metadata, writeMetadata } from '../../../brick/write-entry.ts';
 import { subvolumesIn } from '../../../gluster/parse-client-graph.ts';
-import { directoriesPerBatch, fixDirectories } from '../../../mount/fix-directories.ts';
+import { batchesOf, fixDirectories } from '../../../mount/fix-directories.ts';
 import { atPath, type Copy, withMounted, withOwn } from '../../copies/executor/copy.ts';
 import { type MoveTask, type MoveWork, syncBricks, withMoveWork, withoutOwn } from './move-mounts.ts';
 
@@ -22,30 +22,23 @@ const acls = [attribute.accessAcl, attribute.defaultAcl];
 
 export function handOver(task: HandOver): Promise<null> {
   return withMoveWork(task, async (work) => {
-    const directories = Iterator.from(
-      openTree(task.brick, task.volumeId).walk({
-        skipsFiles: true,
-        gfid: true,
-        attributes: [attribute.layout],
-      }),
-    ).filter((entry) => isDirectory(entry) && entry.gfid !== null);
+    if (!work.own.isLeaving)
+      throw new MortarError('conflict', `glusterd has not marked ${task.brick} as leaving for its clients`);
+    const wanted = { skipsFiles: true, gfid: true, attributes: [attribute.layout] };
+    const directories = Iterator.from(openTree(task.brick, task.volumeId).walk(wanted)).filter(
+      (entry) => isDirectory(entry) && entry.gfid !== null,
+    );
     if (task.what === 'layouts') {
       const ranged = directories.filter(({ attributes }) => (layoutShareIn(attributes) ?? 0) > 0);
       for (const gfids of batchesOf(ranged.map(({ gfid }) => gfid ?? '')))
         await fixDirectories(await work.rootOf(withoutOwn), gfids);
       return null;
     }
-    for (const gfids of batchesOf(directories.map(({ gfid }) => gfid ?? '')))
-      await mapAtMost(directoriesAtOnce, gfids, (gfid) => copyMetadata(gfid, work));
+    for (const batch of batchesOf(directories.map((entry) => [entry.gfid ?? '', pathOf(entry)] as const)))
+      await mapAtMost(directoriesAtOnce, batch, ([gfid, walked]) => copyMetadata(gfid, walked, work));
     await syncBricks(staying(work).flatMap(work.bricksOf), work);
     return null;
   });
-}
-
-function* batchesOf(items: Iterable<string>): Generator<string[]> {
-  const batch: string[] = [];
-  for (const item of items) if (batch.push(item) === directoriesPerBatch) yield batch.splice(0);
-  if (batch.length > 0) yield batch;
 }
 
 function staying({ graph, own }: MoveWork): string[] {
@@ -64,14 +57,17 @@ function metadataOf({ stats, attributes }: Copy): Metadata {
  * The marked copy of a directory has its true permissions and attributes. Any other one only adds the attributes that clients see and
  * others lack. Clients also see the latest time of all copies.
  */
-async function copyMetadata(gfid: string, work: MoveWork): Promise<void> {
-  const pathNow = (): string | null => pathOfDirectory(work.brick, gfid);
+async function copyMetadata(gfid: string, walked: string, work: MoveWork): Promise<void> {
+  // A crash can leave a directory without its handle.
+  const pathNow = (): string | null =>
+    pathOfDirectory(work.brick, gfid) ??
+    openTree(work.brick).at(walked, { gfid: true }, (entry) => (entry.gfid === gfid ? walked : null));
   const letters = pathNow();
   if (letters === null) return;
   const isRepeated = await copyAt(textOf(letters), work).catch((error: unknown) =>
     pathNow() === letters ? Promise.reject(error) : true,
   );
-  if (isRepeated || pathNow() !== letters) await copyMetadata(gfid, work);
+  if (isRepeated || pathNow() !== letters) await copyMetadata(gfid, walked, work);
 }
 
 /** Returns whether a client has changed the directory meanwhile, which the copying may have undone. */

@@ -105,11 +105,15 @@ export async function addOtherNames(record: MoveRecord, work: MoveWork): Promise
   return true;
 }
 
+export function pointTo(subvolume: string, descriptor: number): void {
+  setAttribute(descriptor, attribute.linkTo, Buffer.from(`${subvolume}\0`).toString('hex'));
+}
+
 /** Only after the record is durable, because clients see this pin. */
 export async function prepareSource(record: MoveRecord, work: MoveWork): Promise<void> {
   await addName(record.source, record, pinOf(record), work);
   await withMounted(record.source, { gfid: record.gfid }, work, ({ descriptor }) =>
-    setAttribute(descriptor, attribute.linkTo, Buffer.from(`${record.destination}\0`).toString('hex')),
+    pointTo(record.destination, descriptor),
   );
 }
 
@@ -126,10 +130,9 @@ export async function restoreNames(record: MoveRecord, work: MoveWork): Promise<
     if (isIt === false) continue;
     const holders = await holdersOf(destination, name, record, work);
     wasMissing ||= !wasThere;
-    for (const [at, { client }] of work.bricksOf(destination).entries()) {
-      const hasDirectory = await withMounted(client, { gfid: name.parent }, work, () => true);
-      if (holders[at] === null && hasDirectory) await addName(client, pinOf(record), name, work);
-    }
+    for (const [at, { client }] of work.bricksOf(destination).entries())
+      if (holders[at] === null && (await withMounted(client, { gfid: name.parent }, work, () => true)))
+        await addName(client, pinOf(record), name, work);
   }
   return wasMissing;
 }

@@ -10,6 +10,7 @@ import {
   gfidIn,
   hasLinkMode,
   isHalfMoved,
+  isLinkFile,
   isPending,
   markAttributes,
 } from '../../../brick/attributes.ts';
@@ -122,10 +123,11 @@ async function tryFile(
 ): Promise<'moved' | Stay | null> {
   const { stats, status, attributes, path } = source;
   const isOfKind = batch.need === 'all' ? !stats.isDirectory() : stats.isFile();
-  if (!isOfKind || hasLinkMode(source) || gfidIn(attributes) === null) return null;
+  if (!isOfKind || isLinkFile(source) || gfidIn(attributes) === null) return null;
   const destination = await subvolumeFor(path, work);
   if (destination === null || !rooms.has(destination)) return 'failed';
   if (destination === work.own.subvolume) return 'placed';
+  if (hasLinkMode(source)) return 'sticky';
   // The handle is its second name.
   if (status.links > 2 && batch.need !== 'all') return 'linked';
   if (Date.now() - Number(stats.ctimeMs) < batch.coldMs && !work.isForced) return 'recent';

@@ -14,12 +14,12 @@ import { gfidOf } from '../../../../support/reports/inspected-state.ts';
 import { scratchBrick } from '../../brick/entries/scratch-brick.ts';
 
 const volumeId = gfidOf(1);
+const asLink = 'chmod 1000 link; setfattr -n trusted.glusterfs.dht.linkto -v other link';
 
 function makeBrick(): string {
   return scratchBrick(`setfattr -n trusted.glusterfs.volume-id -v $(printf 0x%032d 1) .; mkdir d .trashcan
     for size in 8 64 32 16; do head -c \${size}K /dev/urandom >d/$size; done
-    touch empty; head -c 99K /dev/urandom | tee link >.trashcan/old; chmod 1000 link; ln -s d/8 symbolic`)
-    .brick;
+    touch empty; head -c 99K /dev/urandom | tee link >.trashcan/old; ${asLink}; ln -s d/8 symbolic`).brick;
 }
 
 /** Each batch handles one file, and the goal is met after `goal` moves. `stayOf` is asked at each attempt. */
@@ -76,26 +76,32 @@ test('a goal that is missed names the files that stay', async () => {
 test('a subvolume that leaves lists every file once, with all its names', () => {
   const { brick } =
     scratchBrick(`setfattr -n trusted.glusterfs.volume-id -v $(printf 0x%032d 1) .; mkdir d .trashcan
-    head -c 9K /dev/urandom >a; ln a d/b; ln a d/c; touch .trashcan/old link; chmod 1000 link; ln -s a symbolic; mkfifo pipe`);
+    head -c 9K /dev/urandom >a; ln a d/b; ln a d/c; touch .trashcan/old link sticky; ${asLink}; chmod 1000 sticky; ln -s a symbolic; mkfifo pipe`);
   const { files } = findMovable({ brick, volumeId, need: 'all', after: null });
   expect(files.map((names) => names.toSorted().join()).sort()).toEqual([
     '.trashcan/old',
     'a,d/b,d/c',
     'pipe',
+    'sticky',
     'symbolic',
   ]);
 });
 
 /** `rounds` has what happens to the only file in each. */
-async function empty(rounds: (Stay | 'moved')[], takesBusy = false) {
+async function empty(rounds: (Stay | 'moved')[], takesBusy = false, roundMs = 1_000) {
   const events: string[] = [];
+  let [time, restMs] = [0, 0];
   const left = await emptyBrick({
     ...{ brick: '/brick', volumeId, takesBusy },
     runTask: (async () => ({
       files: rounds.length > 0 ? [['log']] : [],
       next: null,
     })) as unknown as Mover['runTask'],
-    pause: async () => void events.push('pause'),
+    elapsed: () => (time += roundMs),
+    async pause(ms) {
+      events.push('pause');
+      restMs = ms;
+    },
     handOver: async (what) => events.push(what),
     say: async (message) => void events.push(message),
     async moveBatch({ files, isLenient }) {
@@ -112,7 +118,7 @@ async function empty(rounds: (Stay | 'moved')[], takesBusy = false) {
       };
     },
   });
-  return { events: events.filter(Boolean), left };
+  return { events: events.filter(Boolean), left, restMs };
 }
 
 test('a shrink waits for a file in use, names it, and hands the directories over last', async () => {
@@ -125,6 +131,11 @@ test('a shrink waits for a file in use, names it, and hands the directories over
   ]);
   expect(events.indexOf('metadata')).toBe(events.length - 1);
   expect(events).not.toContain('forced');
+});
+
+test('a shrink that waits rests longer after a long round', async () => {
+  expect((await empty(['open', 'moved'])).restMs).toBe(15_000);
+  expect((await empty(['open', 'moved'], false, 60_000)).restMs).toBe(180_000);
 });
 
 test('an accepted busy file is first tried with all guards', async () => {

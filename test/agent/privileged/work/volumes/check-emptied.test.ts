@@ -91,6 +91,7 @@ describeWithAttributes('the search of a leaving brick', () => {
     ['a file without marks', file('f', 3), [file('f', 3)]],
     ['a marked only copy', oldCopy('f', 3), ['', '']],
     ['an only copy with the mode of a link', `${file('f', 3)}; mark 1000 f`, ['']],
+    ['an empty file of a client with that mode', 'touch f; adopt f 3; chmod 1000 f', ['']],
     ['a file whose new copy is incomplete', oldCopy('f', 3), [`${file('f', 3)}; mark 1000 f`]],
     ['a file whose name another one has', oldCopy('f', 3), [file('f', 4)]],
     ['a symbolic link that has not moved', link, ['']],

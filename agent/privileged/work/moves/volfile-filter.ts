@@ -2,7 +2,7 @@
 // also moves files without guards. So while a volume has `leavingOption`, a filter of glusterd adds the same mark to each volfile.
 import { join } from 'node:path';
 import { leavingOption } from '../../../../shared/model/volume/volume.ts';
-import { unlessMissing, writeFileDurably } from '../../../../shared/runtime/files.ts';
+import { writeFileDurably } from '../../../../shared/runtime/files.ts';
 import type { HostEdges } from '../../host/host-edges.ts';
 
 /** A volfile has each translator after its children. glusterd calls a filter with each one that it has written. */
@@ -40,8 +40,7 @@ export function createFilterKeeper({
     if (isWanted) {
       await filesystem.mkdir(directory, { recursive: true, mode: 0o755 });
       await writeFileDurably(filesystem, file, filterScript, { mode: 0o755 });
-    } else if ((await unlessMissing(filesystem.lstat(file))) !== null)
-      await filesystem.rm(file, { force: true });
+    } else await filesystem.rm(file, { force: true });
     last = `${version} ${isWanted}`;
   };
 }
