@@ -87,27 +87,14 @@ test.each([
   expect(afterLosingCache(attempts, cut).map(({ isOwed }) => isOwed)).toEqual(owed);
 });
 
-const calm = { plans: [], cuts: [], troubles: [], copies: 'replicas', hasPassed: false } as const;
-const move = {
-  startedAt: 100_000,
-  endedAt: 200_000,
-  risks: ['files-lost-in-crash', 'appends-repeated'],
-  losses: [],
-};
+const calm = { losses: [], troubles: [], copies: 'replicas', hasPassed: false } as const;
 
-test.each<[string, Problem['kind'], number, object, number[], string | null]>([
-  ['a crash during a move', 'missing', 1, {}, [150_000], 'files-lost-in-crash'],
-  ['a crash before a move', 'missing', 1, {}, [50_000], null],
-  ['a crash during a plan without that risk', 'missing', 1, { risks: [] }, [150_000], null],
-  ['a crash before the creation', 'missing', 1, { startedAt: -9_000 }, [-5_000], null],
-  ['an append during a move', 'long', 150, {}, [], 'appends-repeated'],
-  ['other damage beside an append during a move', 'wrong', 150, {}, [], null],
-  ['an append after a move', 'long', 250, {}, [], null],
-  ['the loss of that file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/d/a'] }, [], 'named loss'],
-  ['the loss of another file', 'wrong', 1, { losses: ['gluster1:/bricks/b1/dd/a'] }, [], null],
-])('the excuse for %s', (_, kind, second, plan, cuts, excuse) => {
-  const problem = { kind, path: 'd/a', sentence: '', attempts: [created, made(second, append)] };
-  expect(findExcuse(problem, { ...calm, plans: [{ ...move, ...plan }], cuts })).toBe(excuse);
+test.each([
+  ['that file', 'gluster1:/bricks/b1/d/a', 'named loss'],
+  ['another file', 'gluster1:/bricks/b1/dd/a', null],
+])('the excuse for the loss of %s', (_, loss, excuse) => {
+  const problem = { kind: 'wrong', path: 'd/a', sentence: '', attempts: [created, made(1, append)] } as const;
+  expect(findExcuse(problem, { ...calm, losses: [loss] })).toBe(excuse);
 });
 
 test('the loss of an old name does not excuse its file', () => {
@@ -117,7 +104,7 @@ test('the loss of an old name does not excuse its file', () => {
     sentence: '',
     attempts: [created, made(1, rename)],
   } as const;
-  expect(findExcuse(problem, { ...calm, plans: [{ ...move, losses: ['/d/a'] }] })).toBeNull();
+  expect(findExcuse(problem, { ...calm, losses: ['/d/a'] })).toBeNull();
 });
 
 const links = [made(200, link), made(201, remove), made(202, { kind: 'rename', path: 'd/b', to: 'd/c' })];

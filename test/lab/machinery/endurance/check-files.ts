@@ -5,7 +5,7 @@ import type { Random } from '../../../simulation/random.ts';
 import type { Shape } from '../cluster/volume.ts';
 import { readVolume } from './clients.ts';
 import { listPlans } from './cluster.ts';
-import { type Circumstances, findExcuse, type StartedPlan } from './files/excuses.ts';
+import { type Circumstances, findExcuse } from './files/excuses.ts';
 import type { Problem } from './files/judge-files.ts';
 import type { Scene } from './scene.ts';
 import type { Watch } from './watch-health.ts';
@@ -17,7 +17,7 @@ const noticeMs = 15_000;
 
 /** Returns the problems without an excuse; null if health has not stayed OK, or the check must be repeated. `onExcuse` gets each of the others. */
 export async function checkFiles(
-  { cluster, records, cuts, troubles, scrub }: Scene,
+  { cluster, records, troubles, scrub }: Scene,
   watch: Watch,
   random: Random,
   onExcuse: (problem: VolumeProblem, excuse: string) => void,
@@ -45,9 +45,8 @@ export async function checkFiles(
     const { volume, path } = problem;
     const hasPassed = !lasting.some((each) => each.volume === volume && each.path === path);
     const excuse = findExcuse(problem, {
-      cuts,
       troubles,
-      plans: plans.flatMap((plan) => startedFor(volume, plan)),
+      losses: plans.flatMap((plan) => lossesIn(volume, plan)),
       copies: copiesOf(cluster.site.volumes.find(({ name }) => name === volume)?.shape),
       hasPassed,
     });
@@ -68,11 +67,7 @@ function copiesOf(shape: Shape = 'distribute'): Circumstances['copies'] {
   return shape.startsWith('disperse') ? 'fragments' : 'replicas';
 }
 
-function startedFor(
-  name: string,
-  { volume, startedAt, endedAt, risks = [], stakes = [] }: ListedPlan,
-): StartedPlan[] {
+function lossesIn(name: string, { volume, startedAt, stakes = [] }: ListedPlan): string[] {
   if (startedAt === null || (volume !== null && volume !== name)) return [];
-  const losses = stakes.flatMap((stake) => stake.losses.map((loss) => loss.name));
-  return [{ startedAt, endedAt: endedAt ?? Infinity, risks: risks.map(({ code }) => code), losses }];
+  return stakes.flatMap((stake) => stake.losses.map((loss) => loss.name));
 }

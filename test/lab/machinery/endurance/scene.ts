@@ -26,7 +26,6 @@ export function createScene(parts: {
   note: (line: string) => void;
 }) {
   const { cluster, records, operator, random, note } = parts;
-  const cuts: number[] = [];
   /** A power cut whose lost changes exist only on the other servers. */
   let unhealedCut: number | null = null;
   /** Whether all copies are known to be complete. */
@@ -71,7 +70,6 @@ export function createScene(parts: {
 
   return {
     ...{ cluster, records, last, scrub },
-    cuts: cuts as readonly number[],
     troubles: troubles as readonly Trouble[],
     countOutage(): void {
       trouble.outages += 1;
@@ -103,7 +101,6 @@ export function createScene(parts: {
       const hasSurvivors = wasWhole && victims.length === 1;
       const beganAt = Date.now();
       await Promise.all(victims.map((server) => server.powerCut()));
-      cuts.push(beganAt);
       unhealedCut = hasSurvivors ? Date.now() : null;
       for (const cutAt of [beganAt, Date.now()])
         loseCaches({ at: cutAt }, (volume) => !hasSurvivors || !hasCopies(volume));

@@ -3,16 +3,6 @@ import type { Change } from './change.ts';
 import { type Attempt, expectationOf } from './file-record.ts';
 import type { Problem } from './judge-files.ts';
 
-/** A plan for the volume that has started. Times are in ms since 1970. */
-export interface StartedPlan {
-  readonly startedAt: number;
-  /** Infinity while it runs. */
-  readonly endedAt: number;
-  readonly risks: readonly string[];
-  /** The names of files, bricks or disks whose loss it has named. */
-  readonly losses: readonly string[];
-}
-
 /** The time from a fault until the cluster is whole again. */
 export interface Trouble {
   readonly from: number;
@@ -24,9 +14,8 @@ export interface Trouble {
 }
 
 export interface Circumstances {
-  readonly plans: readonly StartedPlan[];
-  /** The times of power cuts. */
-  readonly cuts: readonly number[];
+  /** The names of files, bricks or disks whose loss a started plan for the volume has named. */
+  readonly losses: readonly string[];
   readonly troubles: readonly Trouble[];
   readonly copies: 'replicas' | 'fragments' | 'none';
   /** Whether another new mount has shown no problem of the file, some seconds later. */
@@ -35,15 +24,6 @@ export interface Circumstances {
 
 /** How long before a crash a hazard may have been triggered. */
 const recentMs = 90_000;
-
-/** Whether a power cut has struck one of the plans after the file was created. */
-function wasCut({ attempts: [creation] }: Problem, { plans, cuts }: Circumstances): boolean {
-  return cuts.some(
-    (cutAt) =>
-      cutAt >= (creation?.beganAt ?? 0) &&
-      plans.some(({ startedAt, endedAt }) => cutAt >= startedAt && cutAt <= endedAt + recentMs),
-  );
-}
 
 /** The changes that a brick may have missed in it, or lost in a crash at its start. */
 function missedIn({ from, to, outages }: Trouble, attempts: readonly Attempt[]): Change['kind'][] {
@@ -63,19 +43,8 @@ function haveFailedInTurn(troubles: readonly Trouble[]): boolean {
   return recent.reduce((sum, { outages }) => sum + outages, 0) > 1;
 }
 
-/** By the codes in the guide's table of hazards. A rule gets only the plans that have named its code. The last four need an outage instead. */
+/** By the codes in the guide's table of hazards. Each needs an outage. */
 const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circumstances) => boolean>> = {
-  'files-lost-in-crash': (problem, circumstances) =>
-    problem.kind !== 'returned' && wasCut(problem, circumstances),
-  'files-duplicated-in-crash': (problem, circumstances) =>
-    problem.kind === 'returned' && wasCut(problem, circumstances),
-  'appends-repeated': ({ kind, attempts }, { plans }) =>
-    kind === 'long' &&
-    attempts.some(
-      ({ change, beganAt, endedAt }) =>
-        change.kind === 'append' &&
-        plans.some((plan) => endedAt >= plan.startedAt && beganAt <= plan.endedAt),
-    ),
   'sizes-outdated': ({ kind, attempts }, { copies, troubles, hasPassed }) =>
     kind === 'short' &&
     copies === 'fragments' &&
@@ -102,14 +71,9 @@ const hazards: Readonly<Record<string, (problem: Problem, circumstances: Circums
 
 /** Returns the hazard that excuses `problem`, `named loss`, or null. */
 export function findExcuse(problem: Problem, circumstances: Circumstances): string | null {
-  const { plans } = circumstances;
   // The removal of an old name excuses nothing.
   const { names, possibleNames } = expectationOf(problem.attempts);
   const paths = (names.length > 0 ? names : possibleNames).map((path) => `/${path}`);
-  if (plans.some(({ losses }) => losses.some((name) => paths.some((path) => name.endsWith(path)))))
-    return 'named loss';
-  const excuse = Object.entries(hazards).find(([code, applies]) =>
-    applies(problem, { ...circumstances, plans: plans.filter(({ risks }) => risks.includes(code)) }),
-  );
-  return excuse?.[0] ?? null;
+  if (circumstances.losses.some((name) => paths.some((path) => name.endsWith(path)))) return 'named loss';
+  return Object.entries(hazards).find(([, applies]) => applies(problem, circumstances))?.[0] ?? null;
 }
