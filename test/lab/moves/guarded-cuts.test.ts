@@ -118,10 +118,31 @@ for (const distribution of triedDistributions())
     });
     afterAll(() => mortar?.stop());
 
+    async function findings(): Promise<string> {
+      const health: { findings: { code: string; sentence: string }[] } = await mortar.get('/v1/health');
+      return health.findings.map(({ code, sentence }) => `${code}: ${sentence}`).join('\n');
+    }
+
     async function untilAllUp(): Promise<void> {
       const online = `gluster volume status all | grep -c '^Brick.* Y ' || true`;
       const bricks = volumes.flatMap(({ from, to }) => [...from, ...to]).length;
-      await mortar.until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000);
+      await mortar
+        .until('all bricks', async () => Number(await on([1], online)) === bricks, 300_000)
+        .catch(async () => expect.fail(`bricks stay down:\n${await findings()}`));
+    }
+
+    /** A mount shows only one replica. The scrub after a crash compares all. */
+    async function expectProved(): Promise<void> {
+      const open = async () =>
+        (await findings()).match(/^(brick-crashed.* changes of (three|judged|parts)|copies-differ).*/gm);
+      await expect
+        .poll(open, { timeout: 120_000, interval: 1_000 })
+        .toBeNull()
+        .catch(async () =>
+          expect.fail(
+            `${await findings()}\n${await on([1], 'cat /bricks/*/*/.glusterfs/mortar-scrub/differences.txt || true')}`,
+          ),
+        );
     }
 
     async function expectAppends(directory: string, appenders: readonly number[]): Promise<void> {
@@ -278,6 +299,7 @@ for (const distribution of triedDistributions())
         // A lookup can delete the last name before the move is settled.
         if (round.client === undefined) expect(doubts).toBe('');
         else expect(doubts).not.toMatch(/touched|differs/);
+        await expectProved();
       },
     );
   });
