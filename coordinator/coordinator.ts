@@ -201,6 +201,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     ...term,
     live,
     look,
+    declare: coordination.declare,
     reportSaver,
     findings,
     history,

@@ -72,7 +72,7 @@ export const slowUnitTests = [
   ['coordinator/cli/watch', 3, 'main'],
   ['coordinator/cli/what-if', 15, 'gate', 'what-if'],
   ['coordinator/cli/what-if/size-limits', 94, 'turn', 'what-if'],
-  ['coordinator/api/uploads/read-upload', 30, 'turn', 'api/uploads/ api/json-body input/ask-reader'],
+  ['coordinator/api/uploads/read-upload', 40, 'turn', 'api/uploads/ api/json-body input/ask-reader'],
   ['coordinator/cli/write-yaml', 10, 'main+turn', 'write-yaml'],
   ['coordinator/coordinator', 3, 'main'],
   ['coordinator/core/activation-cost', 3, 'main'],

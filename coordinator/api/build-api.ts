@@ -2,7 +2,7 @@
 // are sent as the views return them.
 
 import { hostname } from 'node:os';
-import type { TLSSocket } from 'node:tls';
+import type { TLSSocket, TlsOptions } from 'node:tls';
 import swagger from '@fastify/swagger';
 import { type TypeBoxTypeProvider, TypeBoxValidatorCompiler } from '@fastify/type-provider-typebox';
 import { type FastifyError, type FastifyServerOptions, fastify } from 'fastify';
@@ -51,6 +51,8 @@ export interface ApiOptions {
   readonly limits?: RequestLimits | null;
   /** For HTTPS. Without it, the API uses plain HTTP. */
   readonly certificate?: { readonly certificatePem: string; readonly keyPem: string };
+  /** Further settings of TLS. */
+  readonly tls?: TlsOptions | undefined;
   /** Names of this host besides its addresses, its host name and the names of reporting servers. */
   readonly hostNames?: readonly string[];
   /** The files of the dashboard. Without them, `/` returns 404. */
@@ -79,7 +81,12 @@ export function buildApi({ hostNames = [hostname()], ...options }: ApiOptions): 
     },
   } satisfies FastifyServerOptions;
   const { certificatePem: cert, keyPem: key } = options.certificate ?? {};
-  const tls = { cert, key, ...(peers && { ca: peers.ca, requestCert: true, rejectUnauthorized: false }) };
+  const tls = {
+    cert,
+    key,
+    ...options.tls,
+    ...(peers && { ca: peers.ca, requestCert: true, rejectUnauthorized: false }),
+  };
   // Both kinds of servers behave the same for request handlers, so they share a type.
   const all =
     cert === undefined

@@ -1,19 +1,16 @@
 // The JSON in the body of a request, in every encoding that files may have.
 import { decodeText } from '../../shared/lib/decode-text.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
-import { createInTurn } from '../../shared/lib/in-turn.ts';
 import { jsonPlaces } from '../../shared/lib/parse-json.ts';
-import { nextTurn } from './take-turns.ts';
+import { inLongTurn } from './take-turns.ts';
 
 /** A body up to this length is read in milliseconds. */
 export const shortBytes = 64 * 1024;
 
-const inTurn = createInTurn();
-
 /** As `jsonTextIn`, but other requests run between two long bodies. */
 export async function readJsonText(body: Uint8Array): Promise<string> {
   if (body.length <= shortBytes) return jsonTextIn(body);
-  return await inTurn(() => nextTurn().then(() => jsonTextIn(body)));
+  return await inLongTurn(() => jsonTextIn(body));
 }
 
 /** Returns valid JSON within the limits of input. Throws MortarError('bad-input'). */

@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { hostname } from 'node:os';
-import { createSecureContext } from 'node:tls';
+import { createSecureContext, type TLSSocket, type TlsOptions } from 'node:tls';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
@@ -13,7 +13,7 @@ import type { Log } from '../../shared/runtime/log.ts';
 import { createPeriodic, type Periodic } from '../../shared/runtime/periodic.ts';
 import type { CoordinatorConfig } from '../config.ts';
 import { isLoopbackHost } from '../settings/host-setting.ts';
-import type { Certificate } from '../trust/certificate.ts';
+import type { Certificate, PemPair } from '../trust/certificate.ts';
 
 type Http = CoordinatorConfig['http'];
 export type PortCertificate = Pick<Certificate, 'certificatePem' | 'keyPem' | 'fingerprint'>;
@@ -39,6 +39,21 @@ export async function portCertificate(
     const what = `${tls.certificate} and ${tls.key} ([http.tls]) are not a certificate and its key`;
     throw new MortarError('bad-config', what, { cause });
   }
+}
+
+/**
+ * Returns the options of a port that shows `named` to clients that ask for a host name which `own` lacks. `mortar` knows only the fingerprint
+ * of `own`. Unlike browsers and curl, it names no protocol, so it never gets here.
+ */
+export function choosingByName(own: PemPair, named: PemPair): Pick<TlsOptions, 'ALPNCallback'> {
+  const [usual, other] = [new X509Certificate(own.certificatePem), new X509Certificate(named.certificatePem)];
+  const context = createSecureContext({ cert: named.certificatePem, key: named.keyPem });
+  return {
+    ALPNCallback(this: TLSSocket, { servername, protocols }) {
+      if (servername && !usual.checkHost(servername) && other.checkHost(servername)) this.setKeyCert(context);
+      return protocols.find((protocol) => protocol.startsWith('http/1.'));
+    },
+  };
 }
 
 /** Returns the URL that users on other hosts are most likely to need. `inGroup` is the address at which other coordinators reach this one. */

@@ -2,6 +2,8 @@
 // connection, a request waits until the previous response has been read, so responses cannot pile up.
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createInTurn } from '../../shared/lib/in-turn.ts';
 import type { Api } from './typed-instance.ts';
 
 /** How long requests are processed, in ms, before other work runs. */
@@ -61,6 +63,24 @@ const turns = createTurns(() => performance.now());
 
 /** For requests with long work: resolves when other requests have had their turn. */
 export const nextTurn = turns.next;
+
+const inTurn = createInTurn();
+
+/** Runs `work`, which can take a second, alone. The next one waits as long as it took, so other requests never wait for two. */
+export function inLongTurn<T>(work: () => T): Promise<T> {
+  let tookMs = 0;
+  const result = inTurn(async () => {
+    await nextTurn();
+    const beganAt = performance.now();
+    try {
+      return work();
+    } finally {
+      tookMs = performance.now() - beganAt;
+    }
+  });
+  void inTurn(() => (tookMs > turnMs ? sleep(tookMs) : undefined));
+  return result;
+}
 
 export function takeTurns(api: Pick<Api, 'addHook'>, { enqueue }: Turns = turns): void {
   const lines = new WeakMap<Socket, Line>();

@@ -30,10 +30,13 @@ export async function followPlan(
 
 /** Returns the current phase of a plan, and how far it is. Neighbouring steps of the same kind are one phase. */
 export function describeProgress(plan: PlanView): Progress {
-  const { id, status, steps, job, stoppingSince, risks = [] } = plan;
+  const { id, status, steps, job, stoppingSince, risks = [], caveats = [] } = plan;
   if (status === 'proposed') {
     // One line has no room for risks.
-    const next = risks.length === 0 ? ': mortar plan approve' : '; to see its risks: mortar plan show';
+    const next =
+      risks.length + caveats.length === 0
+        ? ': mortar plan approve'
+        : `; to see ${risks.length === 0 ? 'it' : 'its risks'}: mortar plan show`;
     return { phase: `waiting for approval${next} ${id}` };
   }
   const at = steps.findIndex(({ progress }) => progress.status !== 'done');

@@ -2,8 +2,8 @@
 import type { Risk } from '../../shared/model/plan/risk.ts';
 import { printable } from './table.ts';
 
-/** Empty without risks. */
-export function renderRisks(risks: readonly Risk[] = []): string {
-  if (risks.length === 0) return '';
-  return `Risks:\n${risks.map(({ sentence }) => `  - ${printable(sentence)}\n`).join('')}`;
+/** Empty without risks and caveats. */
+export function renderRisks(risks: readonly Risk[] = [], caveats: readonly string[] = []): string {
+  const listed = risks.length === 0 ? [] : ['Risks:', ...risks.map(({ sentence }) => `  - ${sentence}`)];
+  return [...caveats, ...listed].map((line) => `${printable(line)}\n`).join('');
 }

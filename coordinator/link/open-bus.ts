@@ -1,6 +1,5 @@
 // Opens the configured bus, with the authority that admits members: either the coordinator's own nats-server, with access control from its
 // start, or an existing one. In a group, the own nats-servers form a cluster.
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { addressOf, busUrlOf, type CoordinatorAddress } from '../../shared/protocol/joining.ts';
 import type { BusAccess } from '../../shared/runtime/bus-access.ts';
@@ -13,7 +12,7 @@ import type { Authority, Membership } from '../loop/membership.ts';
 import type { OwnMember } from '../standby/own-member.ts';
 import type { Store } from '../store/open-store.ts';
 import { readerOf } from '../store/stored-json.ts';
-import type { Certificate } from '../trust/certificate.ts';
+import { type Certificate, namesOfHost } from '../trust/certificate.ts';
 import { groupCertificate, keptCertificate } from '../trust/kept-certificate.ts';
 import { announceOnceAdded } from './announce-address.ts';
 import { BusKeys, createBusAuthority, createBusKeys, tlsLine } from './bus-authority.ts';
@@ -50,7 +49,7 @@ export async function openBus(
   if (missing !== null) stack.defer('the wait for the address', announceOnceAdded(missing));
   const tls = join(directory, 'tls');
   const certificate = await (member === null
-    ? keptCertificate(store, tls, namesOf(config, place.host))
+    ? keptCertificate(store, tls, [...new Set([place.host, ...namesOfHost(config.http)])])
     : groupCertificate(store, tls));
   const isOwn = nats.url === undefined;
   const makeKeys = (): string => JSON.stringify(createBusKeys());
@@ -131,10 +130,4 @@ export async function openBus(
 function addressesIn(member: OwnMember): CoordinatorAddress[] {
   const settled = member.coordinators().filter(({ status }) => status === 'member');
   return (settled.length > 0 ? settled : [member.self]).map(addressOf);
-}
-
-/** The names and addresses by which servers and users reach this host, for a new certificate. */
-function namesOf({ http }: CoordinatorConfig, address: string): string[] {
-  const names = [address, hostname().toLowerCase(), http.host, ...http.names, 'localhost', '127.0.0.1'];
-  return [...new Set(names)].filter((name) => /^[\w.:-]+$/.test(name) && !['0.0.0.0', '::'].includes(name));
 }

@@ -13,6 +13,8 @@ import { missedServers } from '../core/pool/mesh/missed-servers.ts';
 import { writeInquiries } from '../core/redundancy/heals/write-inquiries.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import type { Store } from '../store/open-store.ts';
+import { createNewcomerAdder } from './add-newcomers.ts';
+import type { Coordination } from './coordination.ts';
 import type { Current } from './current.ts';
 import { createFindingJournal } from './finding-journal.ts';
 import type { FindingTracker } from './finding-tracker.ts';
@@ -32,10 +34,12 @@ const missEveryMs = 1_000;
 const inquireEveryMs = 15_000;
 /** A maintenance or a replacement waits for the answer. */
 const askForLocksEveryMs = 1_000;
+const addNewcomersEveryMs = 10_000;
 
 interface JobEdges {
   live: Pick<LiveState, 'view'>;
-  store: Pick<Store, 'save'>;
+  store: Pick<Store, 'save' | 'loadMembership'>;
+  declare: Coordination['declare'];
   clock: Clock;
   log: Log;
   /** Returns null before the first conclusions, and on a follower. */
@@ -70,6 +74,11 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
       periodMs: recordFindingsEveryMs,
       task: createFindingJournal(edges),
       failure: 'the findings were not recorded in the journal',
+    },
+    {
+      periodMs: addNewcomersEveryMs,
+      task: createNewcomerAdder(edges),
+      failure: 'a new server was not added to the pool',
     },
     {
       periodMs: rosterEveryMs,

@@ -1,11 +1,13 @@
 // The coordinator's self-signed TLS certificate. It is created once, and clients identify it by its fingerprint, not by a CA. The bus, the
 // join port and the remote API all use it.
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, mkdtempDisposable } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { join } from 'node:path';
+import { hostname, tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { errorCodeOf, MortarError } from '../../shared/lib/errors.ts';
 import { parseFingerprint } from '../../shared/lib/fingerprint.ts';
+import { tryOrNull } from '../../shared/runtime/failures.ts';
 import { readTextFile, writeFileDurably } from '../../shared/runtime/files.ts';
 import { systemFilesystem } from '../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../shared/runtime/run-command.ts';
@@ -42,6 +44,32 @@ export async function ownCertificate(directory: string, names: readonly string[]
   const made = await makeCertificate('mortar-coordinator', ['mortar-coordinator', ...names]);
   await writeCertificate(directory, made);
   return checkPair(paths, made);
+}
+
+/** The names and addresses by which users reach this host, with the settings of [http]. */
+export function namesOfHost(http: { readonly host: string; readonly names: readonly string[] }): string[] {
+  const names = new Set([hostname().toLowerCase(), http.host, ...http.names, 'localhost', '127.0.0.1']);
+  return [...names].filter((name) => /^[\w.:-]+$/.test(name) && !['0.0.0.0', '::'].includes(name));
+}
+
+/**
+ * Returns a certificate for `names`, signed by `own`; null if `own` has them all. It is kept beside `own`, because a
+ * browser asks again for each new one.
+ */
+export async function namedCertificate(own: Certificate, names: readonly string[]): Promise<PemPair | null> {
+  const issuer = new X509Certificate(own.certificatePem);
+  const fits = (certificate: X509Certificate): boolean =>
+    names.every((name) => (isIP(name) === 0 ? certificate.checkHost(name) : certificate.checkIP(name)));
+  if (fits(issuer) || !issuer.ca) return null;
+  const directory = join(dirname(own.certificatePath), 'named');
+  const [certificatePem, keyPem] = await Promise.all(Object.values(pathsIn(directory)).map(readPem));
+  const isUsable = (kept: X509Certificate): boolean =>
+    fits(kept) && kept.verify(issuer.publicKey) && kept.checkPrivateKey(createPrivateKey(keyPem ?? ''));
+  if (certificatePem && keyPem && tryOrNull(() => isUsable(new X509Certificate(certificatePem))))
+    return { certificatePem, keyPem };
+  const made = await signCertificate(own, 'mortar-api', names, 'serverAuth');
+  await writeCertificate(directory, made);
+  return made;
 }
 
 export function fingerprintOf(certificatePem: string): string {
@@ -112,6 +140,27 @@ export async function makeCertificate(
     throw new MortarError('command-failed', `openssl made no certificate: ${stderr.trim()}`);
   }
   return { certificatePem, keyPem };
+}
+
+/** Without the host's openssl.cnf, which makes every certificate an authority. */
+export function onlyExtensions(...extensions: string[]): string[] {
+  return ['-config', '/dev/null', ...extensions.flatMap((each) => ['-addext', each])];
+}
+
+/** Makes a certificate that `authority` has signed. `uses` is its extendedKeyUsage. */
+export async function signCertificate(
+  authority: PemPair,
+  commonName: string,
+  names: readonly string[],
+  uses: string,
+): Promise<PemPair> {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'mortar-authority-'));
+  await writeCertificate(directory.path, authority);
+  const { certificatePath, keyPath } = pathsIn(directory.path);
+  return await makeCertificate(commonName, names, [
+    ...onlyExtensions('basicConstraints=critical,CA:FALSE', `extendedKeyUsage=${uses}`),
+    ...['-CA', certificatePath, '-CAkey', keyPath],
+  ]);
 }
 
 function blockOf(text: string, kind: string): string | null {

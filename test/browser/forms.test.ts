@@ -106,6 +106,22 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     await page.getByRole('note', { name: 'Risks' }).getByText('archive').first().waitFor();
   });
 
+  test('sets an option of a volume, and resets it', async () => {
+    const option = 'performance.cache-size';
+    const present = async () => (await fleet.get('/v1/volumes/archive')).options[option];
+    for (const [button, value] of [
+      ['Preview change', '64MB'],
+      ['Preview reset', undefined],
+    ] as const) {
+      const page = await open('alice', '#/volumes/archive?tab=settings');
+      await field(page, 'Option').fill(option);
+      await field(page, 'Value').fill(value ?? '');
+      for (const name of [button, 'Create plan', 'Approve']) await press(page, name);
+      await page.locator('main').getByText('done', { exact: true }).first().waitFor(patience);
+      await expect.poll(present, patience).toBe(value);
+    }
+  });
+
   test('of a share does not give a removed client its access back', async () => {
     const alice = await open('alice', '#/shares');
     const share = () => fleet.get('/v1/shares/team');

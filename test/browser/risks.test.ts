@@ -1,4 +1,4 @@
-// The risks of a plan stand right above each button that creates or approves it. A volume lists its hazards. A loss needs an explicit choice.
+// The caveats and risks of a plan stand right above each button that creates or approves it. A volume lists its hazards. A loss needs an explicit choice.
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { buildState } from '../support/clusters/cluster-builder.ts';
@@ -23,16 +23,15 @@ test.skipIf(missingForBrowser() !== null)(
     await page.getByText('What you can do: Pause programs that change permissions.').waitFor();
     await page.getByRole('link', { name: 'Capacity' }).click();
     await page.getByRole('button', { name: 'Preview rebalance' }).click();
-    await page.locator('.risks + *').getByRole('button', { name: 'Create plan' }).click();
+    await page.locator('.caveat + *').getByRole('button', { name: 'Create plan' }).click();
     await page.getByRole('heading', { level: 1, name: 'rebalance vol1' }).waitFor();
     await served.served.settle();
     await served.served.clock.advance(1_000);
     for (const address of [new URL(page.url()).hash, '#/plans', '#/']) {
       const { page: screen } = await visit(browser, served, address, { width: 1400, scheme: 'light' });
-      await screen.locator('.risks + *').getByRole('button', { name: 'Approve' }).first().waitFor();
-      expect(await screen.getByRole('note', { name: 'Risks' }).first().textContent()).toContain(
-        'last milliseconds of its move',
-      );
+      await screen.locator('.caveat + *').getByRole('button', { name: 'Approve' }).first().waitFor();
+      expect(await screen.locator('.caveat').first().textContent()).toContain('last moment of its move');
+      expect(await screen.getByRole('note', { name: 'Risks' }).count()).toBe(0);
     }
   },
 );

@@ -15,6 +15,7 @@ test.skipIf(missingForBrowser() !== null)('directories, files and leftovers', as
   });
   const textOf = (name: string) => page.getByRole('table', { name }).textContent();
   expect(await textOf('Largest directories')).toContain('/<b>logsat least 5 GiB');
+  expect(await textOf('Largest owners')).toContain('100140 GiB');
   expect(await textOf('Largest files')).toContain('/films/long.mkv9 GiB');
   expect(await textOf('Leftovers')).toContain('/bricks/b1/old10 GiBa deleted volume');
 });

@@ -1,6 +1,6 @@
 // The declaration follows every command: after each of a random sequence, the export is true, and applying it changes nothing.
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
 import { serverNamed } from '../../coordinator/core/cluster/cluster.ts';
 import { openPlans } from '../../coordinator/core/cluster/plan-index.ts';
@@ -229,6 +229,24 @@ test.each<CommandName[]>([
   ['apply', 'create home with two copies', 'add copies to home', 'policy films'],
 ])('%s, %s, %s', limit, async (...names) => {
   expect(await runCommands(names)).toEqual([]);
+});
+
+test('servers that join with slots enter the existing pool without a command', limit, async () => {
+  const servers = scenario.servers.map((server) => ({ ...server, disks }));
+  const { world, cluster, pass, until } = createScriptedWorld(
+    { ...scenario, servers },
+    'newcomers',
+    () => {},
+  );
+  onTestFinished(() => cluster.close());
+  void world.setUp();
+  await pass(20_000);
+  cluster.start();
+  const peers = (api: Coordination) =>
+    api.current().cluster.servers.map(({ gluster }) => gluster?.peers.length);
+  await until('one pool', (api) => peers(api).join() === '5,5,5,5,5,5', 1_000);
+  await pass(60_000);
+  await expectSettled(cluster.api()!.coordination, 'the join');
 });
 
 test('any sequence', limit, async () => {

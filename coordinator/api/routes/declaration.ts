@@ -17,7 +17,7 @@ import { declaredPolicies } from '../../core/declared/declared-policies.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { RefusedError } from '../errors.ts';
-import { nextTurn } from '../take-turns.ts';
+import { inLongTurn } from '../take-turns.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { DeclarationBody, Removals } from '../uploads/examine-upload.ts';
 import { readUpload } from '../uploads/read-upload.ts';
@@ -38,6 +38,9 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const signalOf = endOfRequests(api);
   const readBody = (bytes: Uint8Array, request: FastifyRequest) =>
     readUpload({ kind: 'body', bytes }, signalOf(request));
+
+  const previewOf = (wanted: Parameters<Coordination['previewDeclaration']>[0]) =>
+    inLongTurn(() => viewDeclarationPreview(coordination.previewDeclaration(wanted)));
 
   function present(): DeclaredView {
     const { declaration } = coordination.current().state;
@@ -72,23 +75,24 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       bodyLimit,
       readBody,
       preValidation: coordination.renewClients,
-      handler(request, reply) {
-        requireVersion(request, present(), 'the declaration');
-        const wanted = request.body;
-        // The hash of a preview covers its risks.
-        if (wanted.shown === undefined)
-          requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
-        const answer = coordination.declare(wanted, askerOf(request));
-        if (answer.refusals.length > 0) {
-          const reasons = answer.refusals.map(({ pointer, sentence }) =>
-            pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
-          );
-          throw new RefusedError({ code: 'conflict', reasons });
-        }
-        request.changes = answer.changes.map(({ sentence }) => sentence);
-        withVersion(reply, present());
-        return viewDeclarationPreview(answer);
-      },
+      handler: (request, reply) =>
+        inLongTurn(() => {
+          requireVersion(request, present(), 'the declaration');
+          const wanted = request.body;
+          // The hash of a preview covers its risks.
+          if (wanted.shown === undefined)
+            requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
+          const answer = coordination.declare(wanted, askerOf(request));
+          if (answer.refusals.length > 0) {
+            const reasons = answer.refusals.map(({ pointer, sentence }) =>
+              pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
+            );
+            throw new RefusedError({ code: 'conflict', reasons });
+          }
+          request.changes = answer.changes.map(({ sentence }) => sentence);
+          withVersion(reply, present());
+          return viewDeclarationPreview(answer);
+        }),
     }),
 
     routes.post('/v1/cluster/declared/preview', {
@@ -102,7 +106,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       preValidation: coordination.renewClients,
       handler(request) {
         request.isQuestion = true;
-        return viewDeclarationPreview(coordination.previewDeclaration(request.body));
+        return previewOf(request.body);
       },
     }),
 
@@ -143,9 +147,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
         const read = (problems: PlacedProblem[]) =>
           readUpload({ kind: 'file', text, problems }, signalOf(request));
         const { cluster, warning } = await read([]);
-        // Other requests have waited for the answer of the reader.
-        await nextTurn();
-        const preview = viewDeclarationPreview(coordination.previewDeclaration({ cluster, remove }));
+        const preview = await previewOf({ cluster, remove });
         const placed = preview.refusals.filter(
           (refusal): refusal is PlacedProblem => refusal.pointer !== null,
         );

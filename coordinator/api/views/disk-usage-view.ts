@@ -54,7 +54,7 @@ function viewDisk(
   server: ClusterServer,
   filesystem: Filesystem,
 ): DiskUsageView {
-  const { mountPoint, sizeBytes, freeBytes, rootFreeBytes = 0 } = filesystem;
+  const { mountPoint } = filesystem;
   const bricks = server.bricks.filter((brick) => brick.mountPoint === mountPoint);
   const { own = [], others = [] } = Object.groupBy(bricks, ({ volumeId }) =>
     volumeId === volume.id ? 'own' : 'others',
@@ -67,7 +67,7 @@ function viewDisk(
     otherVolumesBytes: sumKnown(others.map(blocksOf)),
     leftoverBytes: leftovers ? sumKnown(leftovers.map(({ bytes }) => bytes)) : null,
   };
-  const usedBytes = sizeBytes - freeBytes - rootFreeBytes;
+  const usedBytes = usedBytesOf(filesystem);
   const explained = sumKnown(Object.values(parts));
   const scanned = lastScanOf(own[0])?.usage.filesystemBytes ?? null;
   const rest =
@@ -85,6 +85,10 @@ function viewDisk(
       volume: volumeById(cluster, volumeId as VolumeId)?.volume.name ?? null,
     })),
   };
+}
+
+export function usedBytesOf({ sizeBytes, freeBytes, rootFreeBytes = 0 }: Filesystem): number {
+  return sizeBytes - freeBytes - rootFreeBytes;
 }
 
 /** That of a refresh, or else of the slow walk. */

@@ -2,10 +2,12 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { movesFiles } from '../../../shared/model/plan/step.ts';
+import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
+import { foreseeWaits } from '../../core/execution/foresee-waits.ts';
 import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
-import { windowWaitOf } from '../../core/execution/window-wait.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing } from './standing.ts';
 
@@ -36,6 +38,14 @@ export function planStanding(record: PlanRecord, { state, cluster }: Seen): Stan
   return standing(planWords[status], severities[status], { since, reason: message });
 }
 
+const stepSeverities = { waiting: 'quiet', done: 'good', failed: 'critical' } as const;
+
+/** A step is interrupted if its plan ended while it was in progress. */
+export function stepStanding({ status }: StepProgress, { endedAt }: PlanRecord): Standing {
+  if (status !== 'ordered') return standing(status, stepSeverities[status]);
+  return endedAt === null ? standing('in progress', 'busy') : standing('interrupted', 'quiet');
+}
+
 /** Returns `adds 7.8 TiB with 3 bricks` or `moves about 144 GiB`. Null if the plan neither changes the size nor moves files. */
 export function describeEffect({ before, after, balance }: Plan): string | null {
   if (balance !== undefined) {
@@ -48,12 +58,8 @@ export function describeEffect({ before, after, balance }: Plan): string | null 
   return `${bytes > 0 ? 'adds' : 'removes'} ${formatBytes(Math.abs(bytes))}${means}`;
 }
 
-/** What `plan` would still wait for if it were approved now, one sentence each. */
-export function foreseeWaits(plan: Plan, { state, cluster }: Seen): string[] {
-  const waits = plan.steps.map((step) => windowWaitOf(state, step, plan, cluster.now)?.sentence);
-  return waits.flatMap((sentence, index) =>
-    sentence === undefined || waits.indexOf(sentence) < index
-      ? []
-      : `step ${index + 1} waits for ${sentence}`,
-  );
+/** What an approval accepts besides the risks: the waits of the plan, and what every move of files leaves possible. */
+export function caveatsOf(record: PlanRecord, { state, cluster }: Seen): string[] {
+  const waits = foreseeWaits(state, cluster, record).map((wait) => `After the approval, ${wait}.`);
+  return record.plan.steps.some(movesFiles) ? [...waits, riskOfMoves] : waits;
 }

@@ -12,12 +12,13 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
+import { proposePlan } from '../../core/plans/propose-plan.ts';
 import { currentRisks, withCurrentRisks } from '../../core/plans/risks/find-risks.ts';
 import type { Current } from '../../loop/current.ts';
 import type { JournalPage } from '../../store/store.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
-import { describeEffect, foreseeWaits, planStanding } from './plan-standing.ts';
+import { caveatsOf, describeEffect, planStanding, stepStanding } from './plan-standing.ts';
 import { Standing } from './standing.ts';
 
 const { id, hash, writtenAt, reasons, risks, stakes, candidates, before, after, copysets, scatterWidth } =
@@ -37,8 +38,6 @@ const summary = {
   standing: Standing,
   /** Such as `adds 7.8 TiB with 3 bricks`. Null if it neither changes the size nor moves files. */
   effect: Nullable(Type.String()),
-  /** For a proposal: what it will still wait for after its approval. */
-  waits: Type.Array(Type.String()),
   /** Identifies the content for an approval: the same steps and losses for the same goal have the same hash. */
   hash,
   writtenAt,
@@ -89,7 +88,13 @@ export type PlanSummary = Static<typeof PlanSummary>;
 export const PlanView = Type.Object({
   ...summary,
   steps: Type.Array(
-    Type.Object({ index: Count, description: Type.String(), step: Step, progress: StepProgress }),
+    Type.Object({
+      index: Count,
+      description: Type.String(),
+      step: Step,
+      progress: StepProgress,
+      standing: Standing,
+    }),
   ),
   candidates,
   /** The usage of each subvolume before and after the plan. Null unless the plan rebalances the volume. */
@@ -99,6 +104,8 @@ export const PlanView = Type.Object({
   job: Nullable(JobView),
   /** Why the plan cannot be approved now. Null if it can, and for a plan that is not pending approval. */
   obstacle: Nullable(Type.String()),
+  /** If it can be approved now: what it will then wait for, and what a move of files leaves possible. */
+  caveats: Type.Array(Type.String()),
   /** Events of the plan, oldest first. The query parameters `limit` and `cursor` apply to this list. */
   journal: JournalView,
 });
@@ -113,8 +120,7 @@ export const PreviewView = Type.Object({
   timeToFull: Type.Object({ beforeMs: Amount, afterMs: Amount }),
   /** One line for each step of the plan. */
   descriptions: Type.Array(Type.String()),
-  /** What the plan will still wait for after its approval. */
-  waits: Type.Array(Type.String()),
+  caveats: PlanView.properties.caveats,
   /** The stored plan, if the request was to create it. */
   proposed: Nullable(PlanSummary),
   /** For a repair: what it has found, and what can be chosen. */
@@ -151,7 +157,6 @@ export function summarizePlan(record: PlanRecord, { state, cluster }: Seen): Pla
     status: record.status,
     standing: planStanding(record, { state, cluster }),
     effect: describeEffect(plan),
-    waits: record.status === 'proposed' ? foreseeWaits(plan, { state, cluster }) : [],
     approvedBy: record.approvedBy,
     startedAt: record.startedAt,
     endedAt: record.endedAt,
@@ -178,7 +183,9 @@ export function viewPreview(
     plan: shown && withCurrentRisks(shown, seen.cluster, seen.state),
     timeToFull: { ...timeToFull },
     descriptions: shown === null ? [] : shown.steps.map(describeStep),
-    waits: shown === null ? [] : foreseeWaits(shown, seen),
+    // The obstacles of a plan that cannot run are in its decision.
+    caveats:
+      shown !== null && decision.kind === 'proposed' ? caveatsOf(stored ?? proposePlan(shown), seen) : [],
     proposed: stored && summarizePlan(stored, seen),
     ...(guidance && { guidance }),
   };
@@ -186,17 +193,29 @@ export function viewPreview(
 
 /** Returns a plan with its steps and one page of its journal. */
 export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: JournalPage): PlanView {
+  const obstacle = record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null;
   return {
     ...summarizePlan(record, { state, cluster }),
     steps: stepsOf(record).flatMap((step, index) => {
       const progress = record.steps[index];
-      return progress === undefined ? [] : [{ index, description: describeStep(step), step, progress }];
+      return progress === undefined
+        ? []
+        : [
+            {
+              index,
+              description: describeStep(step),
+              step,
+              progress,
+              standing: stepStanding(progress, record),
+            },
+          ];
     }),
     candidates: record.plan.candidates,
     balance: record.plan.balance ?? null,
     ...(record.plan.details && { details: record.plan.details }),
     job: progressOf(record, cluster),
-    obstacle: record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null,
+    obstacle,
+    caveats: record.status === 'proposed' && obstacle === null ? caveatsOf(record, { state, cluster }) : [],
     journal: viewJournal(journal),
   };
 }

@@ -160,7 +160,7 @@ export function serverStanding(server: ClusterServer, { state, cluster, findings
   }
   if (isFresh && role === 'server' && !isInPool(server) && hasPool(cluster)) {
     const outside = standing(word, 'quiet', {
-      reason: 'to add it to the pool, add one of its disks, or declare it',
+      reason: 'a new server joins the pool once it has a slot; otherwise, declare it',
     });
     return withFindings(withNote(outside, 'not in the pool', 'quiet'), own);
   }

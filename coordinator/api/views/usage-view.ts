@@ -1,6 +1,7 @@
 // Where the space of a volume is, from the last walk of its bricks. Each subvolume counts once.
 
 import { type Static, Type } from 'typebox';
+import { sumKnown } from '../../../shared/lib/sum-known.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { type BrickUsage, largestFirst, mostUsageRows } from '../../../shared/model/report/brick-usage.ts';
 import { sumWaste, WasteAmount, type WasteKind } from '../../../shared/model/report/waste.ts';
@@ -9,7 +10,7 @@ import { dataBricksPerSubvolume, isSharded } from '../../../shared/model/volume/
 import type { Cluster, ClusterBrick, ClusterVolume, Subvolume } from '../../core/cluster/cluster.ts';
 import { bricksOf } from '../../core/cluster/cluster.ts';
 import { trashOf, wasteCountedAt, wasteOf } from '../../core/cluster/space/waste.ts';
-import { DiskUsageView, lastScanOf, viewDiskUsages } from './disk-usage-view.ts';
+import { DiskUsageView, lastScanOf, usedBytesOf, viewDiskUsages } from './disk-usage-view.ts';
 
 const Amount = Type.Object({ count: Type.Integer(), bytes: Type.Integer() });
 type Amount = Static<typeof Amount>;
@@ -21,6 +22,8 @@ const PathUsage = Type.Object({
   isPartial: Type.Boolean({ description: 'Whether it can be larger.' }),
 });
 export type PathUsage = Static<typeof PathUsage>;
+
+const { bytes, files, isPartial } = PathUsage.properties;
 
 const BrickName = Type.String({ description: 'SERVER:PATH' });
 
@@ -71,6 +74,14 @@ export const UsageView = Type.Object({
     description: 'The largest, each followed by its largest subdirectories.',
   }),
   largestFiles: Type.Array(PathUsage),
+  owners: Type.Array(Type.Object({ uid: Type.Integer(), bytes, files, isPartial }), {
+    description: 'The largest.',
+  }),
+  changedBytes: Nullable(
+    Type.Integer({
+      description: 'The growth of its disks since the scan, without copies. No list includes it.',
+    }),
+  ),
   disks: Type.Array(DiskUsageView),
   refreshes: Type.Optional(
     Type.Array(Refresh, { description: 'The scans on request, on servers that are online.' }),
@@ -86,6 +97,8 @@ const countBeginsMs = 10_000;
 
 interface Scan extends BrickUsage {
   readonly at: number;
+  /** The growth of its filesystem since then. */
+  readonly changedBytes: number | null;
 }
 
 export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
@@ -97,6 +110,9 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
   const trash = trashOf(whole);
   // The scan skips the names in the trash, but not their gfid links.
   const linkedBytes = sum('linkedBytes') - trash.bytes;
+  const lacksNames = linkedBytes > tolerance * sum('namedBytes');
+  const changedBytes = sumKnown(scans.map((scan) => scan.changedBytes));
+  const fromRoot = (row: PathUsage): PathUsage => ({ ...row, path: `/${row.path}` });
   const countedAt = wasteCountedAt(whole);
   return {
     volume: whole.volume.name,
@@ -109,10 +125,15 @@ export function viewUsage(cluster: Cluster, whole: ClusterVolume): UsageView {
     orphans: amountIn(whole, (member) => orphansOn(member, isSharded(whole.volume))),
     ...(countedAt !== null && { waste: { ...wasteOf(whole), countedAt } }),
     ...(trash.inodes > 0 && { trash: { count: trash.inodes, bytes: trash.bytes } }),
-    directories: asTree(sumDirectories(found, linkedBytes > tolerance * sum('namedBytes'))),
+    directories: asTree(sumRows(found, 'directories', 'hasMoreDirectories', lacksNames).map(fromRoot)),
     largestFiles: largestFirst(scans.flatMap(({ largestFiles }) => largestFiles))
       .slice(0, mostUsageRows)
-      .map((file) => ({ ...file, path: `/${file.path}`, isPartial: false })),
+      .map((file) => fromRoot({ ...file, isPartial: false })),
+    owners: largestFirst(sumRows(found, 'owners', 'hasMoreOwners', lacksNames))
+      .slice(0, mostUsageRows)
+      .map(({ path, ...row }) => ({ uid: Number(path), ...row })),
+    changedBytes:
+      changedBytes === null || !isComplete ? null : changedBytes * dataBricksPerSubvolume(whole.volume),
     disks: viewDiskUsages(cluster, whole),
     refreshes: bricksOf(whole).flatMap((member) => viewRefresh(member, cluster.now)),
   };
@@ -149,11 +170,13 @@ function dataBricksOf({ bricks }: Subvolume): ClusterBrick[] {
 
 /** A brick that was down or new during its scan lacked files. So the scan is that of the fullest brick, unless that one is down. */
 function scanOf(subvolume: Subvolume): Scan | undefined {
-  const scans = dataBricksOf(subvolume).flatMap(({ seen, server, isUp }) => {
+  const scans = dataBricksOf(subvolume).flatMap(({ seen, server, filesystem, isUp }) => {
     const last = lastScanOf(seen);
     if (server === null || last === undefined) return [];
     const { reportAt, report } = server.state;
-    return { ...last.usage, at: Math.round(last.from + reportAt - report.sentAt), isUp: isUp === true };
+    const at = Math.round(last.from + reportAt - report.sentAt);
+    const changedBytes = filesystem && usedBytesOf(filesystem) - last.usage.filesystemBytes;
+    return { ...last.usage, at, changedBytes, isUp: isUp === true };
   });
   return scans.sort((a, b) => Number(b.isUp) - Number(a.isUp) || b.linkedBytes - a.linkedBytes)[0];
 }
@@ -173,12 +196,17 @@ function amountIn(
   return total;
 }
 
-function sumDirectories(scans: readonly (Scan | undefined)[], lacksNames: boolean): PathUsage[] {
-  const isCut = (scan: Scan | undefined): boolean => scan?.hasMoreDirectories ?? true;
+function sumRows(
+  scans: readonly (Scan | undefined)[],
+  list: 'directories' | 'owners',
+  hasMore: 'hasMoreDirectories' | 'hasMoreOwners',
+  lacksNames: boolean,
+): PathUsage[] {
+  const isCut = (scan: Scan | undefined): boolean => scan?.[list] === undefined || scan[hasMore] === true;
   const cutLists = scans.filter(isCut).length;
-  const rows = scans.flatMap((scan) => scan?.directories.map((row) => ({ ...row, scan })) ?? []);
+  const rows = scans.flatMap((scan) => scan?.[list]?.map((row) => ({ ...row, scan })) ?? []);
   return [...Map.groupBy(rows, ({ path }) => path)].map(([path, parts]) => ({
-    path: `/${path}`,
+    path,
     bytes: Math.round(parts.reduce((sum, { bytes }) => sum + bytes, 0)),
     files: parts.reduce((sum, { files }) => sum + files, 0),
     isPartial: lacksNames || parts.filter(({ scan }) => isCut(scan)).length < cutLists,

@@ -27,6 +27,7 @@ import { FullAt, outOfSpaceAt } from './forecast-view.ts';
 import { glusterMount } from './gluster-mount.ts';
 import { HostsLines, hostsLinesOf } from './hosts-lines.ts';
 import { Amount, Count } from './page.ts';
+import { caveatsOf } from './plan-standing.ts';
 import { ScrubSummaryView, summarizeScrubs } from './scrub-view.ts';
 import { ReplicaView, viewReplicas } from './session-view.ts';
 import { Standing } from './standing.ts';
@@ -136,6 +137,7 @@ export const VolumeView = Type.Object({
   decision: Nullable(ExplainedDecision),
   /** The risks of the plan that the decision proposes. */
   proposalRisks: Type.Array(Risk),
+  proposalCaveats: Type.Array(Type.String()),
   policy: Policy,
   isDefaultPolicy: Type.Boolean(),
   knownBy: Type.Array(ServerName),
@@ -226,7 +228,7 @@ export function viewVolume(current: Current, cluster: ClusterVolume): VolumeView
   return {
     ...summarizeVolume(current, cluster),
     decision: explainedOn(current, cluster),
-    proposalRisks: proposalRisksOn(current, cluster),
+    ...proposalOn(current, cluster),
     policy,
     isDefaultPolicy: isDefault,
     knownBy: [...cluster.knownBy],
@@ -265,10 +267,15 @@ function explainedOn(current: Current, volume: ClusterVolume): ExplainedDecision
   return { ...decision, candidates: kind === decision.kind ? candidates : [] };
 }
 
-function proposalRisksOn(current: Current, { volume }: ClusterVolume): Risk[] {
+function proposalOn(
+  current: Current,
+  { volume }: ClusterVolume,
+): Pick<VolumeView, 'proposalRisks' | 'proposalCaveats'> {
   const id = decisionOn(current, volume.name)?.plan;
   const record = id == null ? undefined : current.state.plans.get(id);
-  return record?.status === 'proposed' ? currentRisks(record.plan, current.cluster, current.state) : [];
+  if (record?.status !== 'proposed') return { proposalRisks: [], proposalCaveats: [] };
+  const proposalRisks = currentRisks(record.plan, current.cluster, current.state);
+  return { proposalRisks, proposalCaveats: caveatsOf(record, current) };
 }
 
 /** Returns the newest decision about `volume`. Null before the first one. */

@@ -24,8 +24,9 @@ export function addPlanCommand(program: MortarCommand): void {
   withWait(plan.apiCommand('approve <plan>', 'Approve a plan'))
     .option('--hash <hash>', 'Approve only if the plan has this hash')
     .apiAction(async (run, id: string, options: { hash?: string }) => {
-      const hash = options.hash ?? (await chooseLosses(run, await run.client.get(planPath(id))));
-      await change(run, id, 'approve', { hash });
+      const proposal = await run.client.get(planPath(id));
+      const hash = options.hash ?? (await chooseLosses(run, proposal));
+      await change(run, id, 'approve', { hash }, proposal.caveats);
     });
 
   for (const [verb, summary] of changes) {
@@ -53,10 +54,11 @@ async function change(
   id: string,
   verb: 'approve' | 'cancel' | 'pause' | 'resume',
   body: BodyOf<'POST', `/v1/plans/${string}/${typeof verb}`>,
+  caveats: readonly string[] = [],
 ): Promise<void> {
   const plan = await run.client.send('POST', `${planPath(id)}/${verb}`, body);
   // Not on standard output, which programs read.
-  if (verb === 'approve') run.terminal.complain(fold(renderRisks(plan.risks), run.terminal.width));
+  if (verb === 'approve') run.terminal.complain(fold(renderRisks(plan.risks, caveats), run.terminal.width));
   if (run.command.opts<{ wait?: true }>().wait === true) await followPlan(run, plan.id);
   else run.show(plan, planLine);
 }

@@ -84,11 +84,6 @@ function describeStatus({ status, standing, stoppingSince }: PlanSummary): strin
     : labelOf(standing);
 }
 
-/** Returns what a plan will still wait for. */
-export function renderWaits(waits: readonly string[]): string {
-  return waits.map((wait) => `After the approval, ${printable(wait)}.\n`).join('');
-}
-
 function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
   if (approvedBy !== null) return `by ${approvedBy}`;
   if (status !== 'proposed') return 'no';
@@ -118,9 +113,9 @@ function renderPlan(plan: PlanView, width: number | null): string {
       { title: 'ACTION', isText: true },
       { title: 'MESSAGE', isText: true },
     ],
-    plan.steps.map(({ index, description, progress }) => [
+    plan.steps.map(({ index, description, progress, standing }) => [
       ordinal(index),
-      progress.status,
+      standing.word,
       String(progress.attempts),
       description,
       progress.message ?? '-',
@@ -130,7 +125,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
   const tables = [...renderDetails(plan.details, width), steps].join('\n');
   const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
-  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks)}${renderWaits(plan.waits)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
+  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks, plan.caveats)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {

@@ -18,7 +18,6 @@ import { renderStakes } from '../render-stakes.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { renderBalance } from './balance.ts';
-import { renderWaits } from './plans.ts';
 
 interface PlanOptions {
   readonly dryRun?: true;
@@ -97,8 +96,7 @@ export function renderPreview(preview: PreviewView, width: number | null, isWide
     ...renderDetails(guidance?.details, width),
     proposed === null ? renderChoices(guidance?.choices) : '',
     renderStakes(plan?.stakes),
-    renderRisks(plan?.risks),
-    renderWaits(preview.waits),
+    renderRisks(plan?.risks, preview.caveats),
   ];
   if (proposed !== null) {
     const command = `mortar plan approve ${proposed.id} --hash ${proposed.hash}`;

@@ -177,7 +177,7 @@ function optionsIn(words: readonly string[]): Record<string, string> {
 const announce: Consent = async (run, preview) => {
   run.terminal.complain(renderPlan(preview));
   const confirmed = await confirmRisks(run, async () => preview.plan);
-  if (confirmed === undefined) run.terminal.complain(renderRisks(preview.plan?.risks));
+  run.terminal.complain(renderRisks(confirmed === undefined ? preview.plan?.risks : [], preview.caveats));
   return confirmed;
 };
 
@@ -186,7 +186,7 @@ const askForName: Consent = async ({ command, terminal }, preview) => {
     decision: { volume },
     plan,
   } = preview;
-  terminal.complain(renderPlan(preview) + renderRisks(plan?.risks));
+  terminal.complain(renderPlan(preview) + renderRisks(plan?.risks, preview.caveats));
   const typed =
     command.opts<{ confirm?: string }>().confirm ?? (await terminal.ask?.(`Type ${volume} to confirm: `));
   if (typed?.trim() === volume) return plan?.hash;

@@ -135,7 +135,7 @@ function renderAccess(volume: VolumeView, isWide: boolean): string {
 function adviceFor(volume: VolumeView): string {
   const { name, decision, subvolumes, policy } = volume;
   if (decision?.kind === 'proposed' && decision.plan !== null) {
-    return `${renderRisks(volume.proposalRisks)}To approve it:\n  mortar plan approve ${decision.plan}\n`;
+    return `${renderRisks(volume.proposalRisks, volume.proposalCaveats)}To approve it:\n  mortar plan approve ${decision.plan}\n`;
   }
   if (decision?.kind !== 'off') return '';
   const isLow = subvolumes.some(({ freePercent }) => (freePercent ?? 100) < policy.level.freePercent);

@@ -54,10 +54,13 @@ export function mayMount(
   known: KnownNames,
   mayBe: (name: string) => boolean = () => false,
 ): boolean {
-  const isIn = (list: HostList, otherwise: (name: string) => boolean): boolean =>
-    entriesFor(list, directory)
-      .values()
-      .some((entry) => matches(entry.trim(), address, known) ?? otherwise(entry));
+  const isIn = (list: HostList, otherwise: (name: string) => boolean): boolean => {
+    const entries = entriesFor(list, directory);
+    return (
+      entries.has(address) ||
+      entries.values().some((entry) => matches(entry.trim(), address, known) ?? otherwise(entry))
+    );
+  };
   return isIn(allow, mayBe) && !isIn(reject, () => false);
 }
 

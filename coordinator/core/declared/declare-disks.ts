@@ -83,15 +83,10 @@ export function declareDisks(
     declared = { ...declared, servers };
     slots.push({ server: name, path });
   }
-  // A new server and the pool that it joins must resolve each other's names.
   const isJoining = cluster.servers.some(
     (each) => !isInPool(each) && slots.some(({ server }) => server === each.name),
   );
-  for (const member of isJoining ? largestPool(state, cluster) : []) {
-    if (machinesOf(declared).some((each) => namesOf(each).includes(member.name))) continue;
-    const machine = declareServer(member, declared, cluster);
-    if (!('why' in machine)) declared = { ...declared, servers: [...declared.servers, machine] };
-  }
+  if (isJoining) declared = withServers(declared, largestPool(state, cluster), cluster);
   const [problem] = declarationProblems(declared);
   if (problem !== undefined) return { why: problem.sentence };
   const newServers = declared.servers.slice(state.declaration?.cluster.servers.length ?? 0);
@@ -106,6 +101,21 @@ export function declareDisks(
     }),
   );
   return { cluster: declared, only, slots, sideEffects };
+}
+
+/** A new server and the pool that it joins must resolve each other's names. Servers without a certain address are left out. */
+export function withServers(
+  before: DeclaredCluster,
+  servers: readonly ClusterServer[],
+  cluster: Cluster,
+): DeclaredCluster {
+  let declared = before;
+  for (const server of servers) {
+    if (machinesOf(declared).some((each) => namesOf(each).includes(server.name))) continue;
+    const machine = declareServer(server, declared, cluster);
+    if (!('why' in machine)) declared = { ...declared, servers: [...declared.servers, machine] };
+  }
+  return declared;
 }
 
 function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenDisk | Refusal {

@@ -13,8 +13,11 @@ export function misspeltTags({ volumes }: DeclaredCluster, { slots, servers }: C
   // Slots that could not be read may have the tag.
   if (servers.some(({ state }) => hasFailed(state.report.sections.slots))) return [];
   const known = [...new Set(slots.flatMap(({ tags }) => tags))];
+  if (known.length === 0) return [];
   return volumes.flatMap(({ tags = [], policy = {} }, index) => {
-    const { allowTags, excludeTags } = readPolicyTable(defaultPolicy, policy).policy.placement;
+    const placement = Object.entries(policy).filter(([key]) => key.startsWith('placement'));
+    const { allowTags, excludeTags } = readPolicyTable(defaultPolicy, Object.fromEntries(placement)).policy
+      .placement;
     const places: [string, readonly string[]][] = [
       ['tags', tags],
       ['policy', [...allowTags, ...excludeTags]],

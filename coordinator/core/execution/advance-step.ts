@@ -1,10 +1,13 @@
 // Decides what to do about a plan's current step, from the reports, the outcome of its order and the obstacles. A sent order alone proves
 // nothing.
 
+import { atTime } from '../../../shared/lib/time.ts';
+import type { Plan } from '../../../shared/model/plan/plan.ts';
 import { isDoneWithoutVolume, type Step, type StepKind } from '../../../shared/model/plan/step.ts';
 import { type Cluster, serverNamed, volumeById } from '../cluster/cluster.ts';
-import { freshReportMs } from '../cluster/state.ts';
+import { freshReportMs, type State } from '../cluster/state.ts';
 import { listsWholePool } from '../cluster/unknown-volumes.ts';
+import { policyOf } from '../plans/policy-of.ts';
 import { whyNotConsented } from '../plans/risks/access-risks.ts';
 import { describeDifference, differencesFrom } from '../plans/risks/find-stakes.ts';
 import { harmOf } from '../plans/risks/harm-table.ts';
@@ -14,6 +17,7 @@ import { whyPoolStarting } from '../reach/starting-pool.ts';
 import { afterOrder, sentenceOf } from './after-order.ts';
 import { withEarlyLayout } from './early-layout.ts';
 import { mayRunUntil, onThisClock } from './latest-possible-end.ts';
+import { windowOpensAt } from './long-work-window.ts';
 import type { ObservedStep, StepInput } from './observed-step.ts';
 import { awaitLocks } from './protect-clients.ts';
 import { whyCheckFails } from './repeat-checks.ts';
@@ -21,7 +25,6 @@ import { afterFailure, longestRestMs } from './retry-and-timeout.ts';
 import { ticketOf } from './step-progress.ts';
 import { failed, type StepObservation, type Transition } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
-import { windowWaitOf } from './window-wait.ts';
 
 /** The transition of a step that was not done at the last look. */
 export function nextTransition<K extends StepKind>(
@@ -100,7 +103,7 @@ function beforeOrder<K extends StepKind>(seen: ObservedStep<K>): Transition {
   // An interrupted restart may have left glusterd stopped.
   const isResumed = step.kind === 'restart-glusterd' && seen.progress.attempts > 0;
   const locked = status === 'waiting' && !isResumed ? awaitLocks(step, plan, cluster) : null;
-  return locked ?? waitForPorts(seen) ?? waitForWindow(seen) ?? { kind: 'order' };
+  return locked ?? waitForPorts(seen) ?? windowWaitOf(state, step, plan, now) ?? { kind: 'order' };
 }
 
 /** An order that is repeated may be running already, so no port is held for another check. */
@@ -141,10 +144,19 @@ function whyNotOrdered<K extends StepKind>({
  * Makes long work wait for the maintenance window of its volume; null if it may begin. In an emergency it does not wait, because new bricks
  * are useless until the layout includes them.
  */
-function waitForWindow<K extends StepKind>(seen: ObservedStep<K>): Transition | null {
-  const { state, step, now, plan } = seen;
-  const wait = windowWaitOf(state, step, plan, now);
-  return wait && { kind: 'wait', message: `waiting for ${wait.sentence}`, until: wait.until };
+export function windowWaitOf(
+  state: State,
+  step: Step,
+  plan: Plan | undefined,
+  now: number,
+): (Transition & { kind: 'wait' }) | null {
+  if (!('volume' in step)) return null;
+  const { volume } = step;
+  const window = ruleOf(step).window?.(step, policyOf(state, volume), plan) ?? null;
+  const until = windowOpensAt(state, volume, window, now);
+  if (until === null) return null;
+  const message = `waiting for the maintenance window of ${volume}, which opens at ${atTime(until)}`;
+  return { kind: 'wait', message, until };
 }
 
 /** A side effect that remains after this many orders needs an operator. */

@@ -1,10 +1,6 @@
 // While a file moves, its setgid and sticky bits tell clients to write to both copies. chmod clears them, and the mover does not check.
-import { type Hazard, warn } from './hazard.ts';
-
-const lastMoment = warn(
-  'writes-lost-after-chmod',
-  'if a program changes a file in the last milliseconds of its move, GlusterFS can lose that change; the plan and a finding then name the file',
-);
+// What the guards leave possible is the same for every move, so it is a caveat of each approval and no risk of a plan.
+import type { Hazard } from './hazard.ts';
 
 export const writesLostAfterChmod: Hazard = {
   id: 'writes-lost-after-chmod',
@@ -12,5 +8,5 @@ export const writesLostAfterChmod: Hazard = {
   harm: 'Later writes can be lost without an error.',
   response: 'Undoes the move of such a file, or names it if that was too late.',
   advice: 'Pause programs that change permissions.',
-  effects: { add: [], layout: [], move: [lastMoment], remove: [lastMoment], commit: [], replace: [] },
+  effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

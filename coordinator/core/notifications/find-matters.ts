@@ -5,6 +5,8 @@ import type { FindingName, ListedFinding } from '../../../shared/model/findings/
 import { mostConsequences, mostRisks, type News } from '../../../shared/model/findings/notification.ts';
 import { describeGoal, type Goal } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
+import { movesFiles } from '../../../shared/model/plan/step.ts';
+import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { describeExpansion, expansionOf } from '../growth/expansions.ts';
 import { findingId, hasLasted } from '../health/follow-findings.ts';
 import { isRestartEffect } from '../health/restart-effects.ts';
@@ -86,7 +88,7 @@ function matterOfPlan(record: PlanRecord, now: number, newFilesOf: NewFilesOf): 
   if (status === 'proposed') {
     if (now - at < waitingMs) return [];
     const because = plan.reasons.length === 0 ? '' : `, because ${plan.reasons[0]}`;
-    const sentence = `a plan is pending approval: ${purpose}${because}`;
+    const sentence = `a plan is pending approval: ${purpose}${because}${plan.steps.some(movesFiles) ? `. ${riskOfMoves}` : ''}`;
     const { risks } = plan;
     const what = risks.length > mostRisks ? `all its ${risks.length} risks` : 'it';
     const remedy = `See ${what} with: mortar plan show ${id}. Then: mortar plan approve ${id}, or mortar plan cancel ${id}.`;

@@ -58,12 +58,7 @@ export function whyPortsUnchecked(step: Step, record: PlanRecord, cluster: Clust
 export function portRisks(steps: readonly Step[], cluster: Cluster): Risk[] {
   const adding = steps.filter(isAdding);
   if (adding.length === 0 || !cluster.servers.some(checksPorts)) return [];
-  const [closed] = adding.flatMap((step) => whyPortsClosed(step, cluster) ?? []);
-  const gaps = adding.flatMap((step) => gapsOf(step, cluster));
-  return [
-    ...riskOf('ports-unproved', closed === undefined ? null : `the plan has to wait: ${closed}`),
-    ...gaps.flatMap((gap) => riskOf('ports-unproved', gap)),
-  ];
+  return adding.flatMap((step) => gapsOf(step, cluster)).flatMap((gap) => riskOf('ports-unproved', gap));
 }
 
 /** Most clients have no agent, so this is a note and no risk. */

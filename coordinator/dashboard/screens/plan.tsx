@@ -6,7 +6,6 @@ import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/elements/answered.tsx';
-import type { Tone } from '../components/elements/badge.tsx';
 import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
@@ -36,7 +35,7 @@ export function PlanScreen({ name }: { name: string }) {
             {plan.approvedBy !== null && <span>approved by {plan.approvedBy}</span>}
           </p>
           <Sentence text={plan.standing.reason} />
-          <PlanActions plan={plan} obstacle={plan.obstacle} />
+          <PlanActions plan={plan} whole={plan} />
           <Section title="Reasons">
             <Reasons of={plan.reasons} />
             <DetailTables of={plan.details} />
@@ -51,7 +50,7 @@ export function PlanScreen({ name }: { name: string }) {
             aside={<small>{`${plan.progress.done} of ${plan.progress.total} done`}</small>}
           >
             <LongWork job={plan.job} />
-            <StepLines steps={plan.steps} endedAt={plan.endedAt} />
+            <StepLines steps={plan.steps} />
           </Section>
           {plan.candidates.length > 0 && (
             <Section title="Slots">
@@ -89,34 +88,20 @@ function LongWork({ job }: Pick<PlanView, 'job'>) {
 
 type Step = PlanView['steps'][number];
 
-/** A step is interrupted if its plan ended while it was in progress. */
-type StepStatus = Step['progress']['status'] | 'interrupted';
-
-const looks: Readonly<Record<StepStatus, { tone: Tone; words: string }>> = {
-  waiting: { tone: 'quiet', words: '' },
-  ordered: { tone: 'busy', words: 'in progress' },
-  interrupted: { tone: 'quiet', words: 'interrupted' },
-  done: { tone: 'good', words: 'done' },
-  failed: { tone: 'critical', words: 'failed' },
-};
-
-function StepLines({ steps, endedAt }: Pick<PlanView, 'steps' | 'endedAt'>) {
+function StepLines({ steps }: Pick<PlanView, 'steps'>) {
   return (
     <ol class="steps">
-      {steps.map(({ index, description, progress }) => {
-        const status = progress.status === 'ordered' && endedAt !== null ? 'interrupted' : progress.status;
-        return (
-          <li key={index} class={looks[status].tone}>
-            <span>
-              {description}
-              {progress.message !== null && status !== 'done' && <small> {progress.message}</small>}
-            </span>
-            <span class="when">
-              {looks[status].words} {status !== 'interrupted' && <When progress={progress} />}
-            </span>
-          </li>
-        );
-      })}
+      {steps.map(({ index, description, progress, standing: { word, severity } }) => (
+        <li key={index} class={severity}>
+          <span>
+            {description}
+            {progress.message !== null && severity !== 'good' && <small> {progress.message}</small>}
+          </span>
+          <span class="when">
+            {progress.status !== 'waiting' && word} {severity !== 'quiet' && <When progress={progress} />}
+          </span>
+        </li>
+      ))}
     </ol>
   );
 }

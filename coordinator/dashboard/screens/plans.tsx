@@ -10,9 +10,8 @@ import { Duration } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
 import { Linked } from '../components/elements/text.tsx';
 import { ChoiceFilter } from '../components/forms/filter.tsx';
-import { ApproveButton, Proposal } from '../components/plans/plan-actions.tsx';
+import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { Progress } from '../components/plans/progress.tsx';
-import { Risks } from '../components/plans/risks.tsx';
 
 export function PlansScreen() {
   const [{ status = '' }] = useFilters();
@@ -73,19 +72,7 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
           cell: ({ standing, reasons }) => <Linked text={standing.reason ?? reasons[0] ?? ''} />,
         },
       }}
-      columns={[
-        {
-          title: 'Action',
-          cell: (plan) =>
-            plan.status === 'proposed' && (
-              <>
-                <Proposal plan={plan} />
-                <Risks of={plan.risks} />
-                <ApproveButton plan={plan} />
-              </>
-            ),
-        },
-      ]}
+      action={(plan) => plan.status === 'proposed' && <PlanActions plan={plan} />}
     />
   );
 }

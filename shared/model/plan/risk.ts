@@ -3,7 +3,6 @@ import { type Static, Type } from 'typebox';
 import { OneOf } from '../schema.ts';
 
 export const riskCodes = [
-  'writes-lost-after-chmod',
   'busy-files-moved',
   'older-files-hidden',
   'clients-unheld',
@@ -65,6 +64,7 @@ export const Risk = Type.Object({
       'move-unverified',
       'acls-inherited',
       'hard-links-lost',
+      'writes-lost-after-chmod',
     ]),
   ),
   /** The harm, and how to avoid it. */

@@ -18,6 +18,9 @@ const Path = Type.String({ maxLength: maxUsagePathChars });
 export const UsageRow = Type.Object({ path: Path, bytes: Type.Number({ minimum: 0 }), files: Count });
 export type UsageRow = Static<typeof UsageRow>;
 
+/** The number of owners that a walk tells apart. A report has only the largest. */
+export const mostOwners = 2_048;
+
 export const UsageTally = Type.Object({
   /** The sum of all names, and that of all gfid links. Only the second includes files that the walk cannot reach by name. */
   namedBytes: Type.Number({ minimum: 0 }),
@@ -31,6 +34,9 @@ export const UsageTally = Type.Object({
   directories: Type.Array(UsageRow, { maxItems: usageLevels * (mostUsageRows + 1), ...inPlace }),
   hasMoreDirectories: Type.Boolean(),
   largestFiles: Type.Array(UsageRow, { maxItems: mostUsageRows }),
+  /** The `path` of a row is a user ID. Missing in older scans. */
+  owners: Type.Optional(Type.Array(UsageRow, { maxItems: mostOwners, ...inPlace })),
+  hasMoreOwners: Type.Optional(Type.Boolean()),
 });
 export type UsageTally = Static<typeof UsageTally>;
 

@@ -1,14 +1,16 @@
 // What the loopback answers while the API has another address, and that it permits nothing more than that address.
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
-import { networkInterfaces, tmpdir } from 'node:os';
+import { hostname, networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { connect } from 'node:tls';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openApi } from '../../../coordinator/api/open-api.ts';
 import { type Answered, exchange, type Request } from '../../../coordinator/cli/exchange.ts';
 import type { CoordinatorConfig } from '../../../coordinator/config.ts';
-import { ownCertificate } from '../../../coordinator/trust/certificate.ts';
+import { namedCertificate, ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { freePort } from '../../support/bus/nats-server-process.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
@@ -66,4 +68,21 @@ test('another program on the loopback does not prevent the start', async () => {
   await open({ host: '127.0.0.2', anonymous: 'viewer' });
   expect((await ask('http://127.0.0.2')).status).toBe(200);
   expect(JSON.stringify(served.log)).toContain(`cannot listen on 127.0.0.1:${port}`);
+});
+
+test('a certificate without the host name vouches for another one, and `mortar` still finds its fingerprint', async () => {
+  const shownTo = async (servername: string): Promise<string> => {
+    const trust = { ca: certificate.certificatePem, servername, ALPNProtocols: ['h2', 'http/1.1'] };
+    const socket = connect({ host: '127.0.0.1', port, ...trust });
+    onTestFinished(() => void socket.destroy());
+    await once(socket, 'secureConnect');
+    return socket.end().getPeerCertificate().fingerprint256;
+  };
+  await open({ host: '0.0.0.0', names: ['mortar.example'] as never });
+  const [first, second] = [await shownTo(hostname()), await shownTo('mortar.example')];
+  await expect(shownTo('other.example')).rejects.toThrow(/altnames/);
+  expect((await ask('https://localhost')).status).toBe(401);
+  // A restart keeps it, so browsers do not ask again.
+  const kept = await namedCertificate(certificate, ['mortar.example']);
+  expect([first, second]).toEqual(Array(2).fill(new X509Certificate(kept!.certificatePem).fingerprint256));
 });

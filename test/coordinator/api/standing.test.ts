@@ -123,17 +123,31 @@ test('an approval names the effect of a plan and the window that it will wait fo
   const { api, get, post, agree } = await serve(clusterWith());
   const changed = await api.inject({ method: 'PATCH', url: '/v1/volumes/films/policy', payload: { window } });
   expect(changed.statusCode, changed.body).toBe(200);
-  const { waits, proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
-  expect(waits).toEqual([
+  const { caveats, proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
+  expect(caveats).toEqual([
     expect.stringMatching(
-      /^step \d+ waits for the maintenance window of films, which opens at 2026-11-22 02:00/,
+      /^After the approval, step \d+ will be waiting for the maintenance window of films, which opens at 2026-11-22 02:00/,
     ),
   ]);
-  expect(proposed).toMatchObject({ waits, effect: expect.stringMatching(/^adds .*iB with 3 bricks$/) });
+  expect(await get(`plans/${proposed.id}`)).toMatchObject({
+    caveats,
+    effect: expect.stringMatching(/^adds .*iB with 3 bricks$/),
+  });
   expect((await get(`search?text=${encodeURIComponent(proposed.purpose)}`)).items).toMatchObject([
     { name: proposed.id },
   ]);
   await agree();
+});
+
+test('an approval names the gate that holds it, and no wait that cannot come', async () => {
+  const { get, post } = await serve(clusterWith());
+  const { proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
+  expect(await get(`plans/${proposed.id}`)).toMatchObject({ obstacle: null, caveats: [] });
+  await post('maintenance', { servers: ['gluster2'] });
+  expect(await get(`plans/${proposed.id}`)).toMatchObject({
+    obstacle: expect.stringContaining('gluster2'),
+    caveats: [],
+  });
 });
 
 test('a target is green only after a whole delivery with its present settings', async () => {

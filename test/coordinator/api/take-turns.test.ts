@@ -1,7 +1,7 @@
 // However many requests come at one moment, the coordinator decides between them.
 import fastify from 'fastify';
 import { expect, test } from 'vitest';
-import { createTurns, takeTurns } from '../../../coordinator/api/take-turns.ts';
+import { createTurns, inLongTurn, takeTurns } from '../../../coordinator/api/take-turns.ts';
 import type { Api } from '../../../coordinator/api/typed-instance.ts';
 
 test('no more requests are looked at in one turn than fit into 20 ms', async () => {
@@ -48,4 +48,17 @@ test('of requests that continue after a pause, each has a turn of its own', asyn
   );
   isOver = true;
   expect(new Set(turns).size).toBe(10);
+});
+
+test('after long work, the next one rests for as long', async () => {
+  const spans = await Promise.all(
+    [1, 2, 3].map(() =>
+      inLongTurn(() => {
+        const from = performance.now();
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+        return { from, to: performance.now() };
+      }),
+    ),
+  );
+  for (const at of [1, 2]) expect(spans[at]!.from - spans[at - 1]!.to).toBeGreaterThan(45);
 });

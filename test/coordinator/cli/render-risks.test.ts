@@ -17,10 +17,9 @@ import { quiet } from '../../support/plans/replacement-cases.ts';
 import { serveOnPort } from '../api/served-state.ts';
 import { runMortar } from './run-mortar.ts';
 
-const ofMoves = ['writes-lost-after-chmod'];
 const codesOf = ({ risks }: Pick<Plan, 'risks'>) => risks?.map(({ code }) => code);
 const above = (approval: string) =>
-  new RegExp(`Risks:\\n  - .*last milliseconds.*\\n(  .*\\n)*\\n?${approval}`);
+  new RegExp(`last moment of its move[^]*names\\s+the\\s+file\\.\\n+${approval}`);
 
 const { plan } = recordOf(removalApproved());
 const older = { ...plan, risks: [], reasons: ['as it was written'] };
@@ -37,19 +36,21 @@ async function serve(state: State) {
   return { served, mortar, json };
 }
 
-test('a preview has them apart from its reasons', async () => {
+test('a move of files has none, and says once what stays possible', async () => {
   const { mortar, json } = await serve(buildState(wide, quiet));
   const shown = (await json('volume', 'shrink', 'vol1', '--dry-run')).plan;
-  expect(codesOf(shown)).toEqual(ofMoves);
+  expect(codesOf(shown)).toEqual([]);
   expect(shown.reasons.join()).not.toContain('GlusterFS can');
-  expect((await mortar('volume', 'shrink', 'vol1')).stdout).toMatch(above('Created plan .* To approve it'));
-  expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toContain('Risks');
+  const { stdout } = await mortar('volume', 'shrink', 'vol1');
+  expect(stdout).toMatch(above('Created plan .* To approve it'));
+  expect(stdout.match(/can lose/g)).toHaveLength(1);
+  expect((await mortar('rebalance', 'vol1', '--layout-only')).stdout).not.toMatch(/Risks|can lose/);
 });
 
 test('--move-busy adds the risk of busy files', async () => {
   const { json } = await serve(buildState(wide, quiet));
   const shown = (await json('volume', 'shrink', 'vol1', '--move-busy', '--dry-run')).plan;
-  expect(codesOf(shown)).toEqual([...ofMoves, 'busy-files-moved']);
+  expect(codesOf(shown)).toEqual(['busy-files-moved']);
 });
 
 test('a proposal that was stored without them gets them, and keeps its texts and its hash', async () => {
@@ -67,7 +68,7 @@ test('a proposal that was stored without them gets them, and keeps its texts and
 test('a risk that appears while a proposal waits is shown, and recorded by the approval', async () => {
   const change = onVolumes(() => ({ snapshots: [snapshotFrom(1)] }));
   const { served, json } = await serve(buildState(wide, { ...holding(plan), change }));
-  const codes = [...ofMoves, 'snapshots-fill-pool', 'restore-reverts-bricks'];
+  const codes = ['snapshots-fill-pool', 'restore-reverts-bricks'];
   expect(codesOf(await json('plan', 'show', plan.id))).toEqual(codes);
   await json('plan', 'approve', plan.id);
   expect(codesOf(served.store.load().plans.get(plan.id)!.plan)).toEqual(codes);
@@ -83,11 +84,14 @@ test('a volume names each disk that its proposal formats', async () => {
   );
 });
 
+const risk = { code: 'busy-files-moved', sentence: 'harm' } as const;
+
 test.each<[string, Plan, RegExp]>([
-  ['has them', plan, /\nRisk: .*last milliseconds.*\nRemedy: See it/],
+  ['names what a move leaves possible', plan, /last moment of its move.*\nRemedy: See it/],
+  ['has them', { ...plan, risks: [risk] }, /\nRisk: harm\nRemedy: See it/],
   [
     'says if there are more',
-    { ...plan, risks: Array(12).fill(plan.risks?.[0]) },
+    { ...plan, risks: Array(12).fill(risk) },
     /^.*\n(Risk: .*\n){10}Remedy: See all its 12 risks/,
   ],
 ])('a notification %s', (_name, stored, text) => {

@@ -1,6 +1,7 @@
 // Mortar and `df` on a mount must agree on size, free and used space, whatever Gluster reserves, shares or limits. Tests volumes of each
 // type on the same disks with various settings.
 import { expect } from 'vitest';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { test } from '../machinery/cluster/shared-pool.ts';
 import { makeVolume, type Shape, spaceOf } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
@@ -68,6 +69,25 @@ describeLab('what Mortar says of a volume, and what a mount shows', () => {
       },
       waitMs,
     );
+  });
+
+  test('`mortar volume reset` gives options their default', async () => {
+    const [first] = mortar.lab.servers;
+    const options = { 'storage.reserve': '30', 'performance.cache-size': '64MB' };
+    const settings = Object.entries(options).map((pair) => pair.join('='));
+    const isSet = async () => {
+      const info = (await first?.sh('gluster volume info coded')) ?? '';
+      return Object.keys(options).map((option) => info.includes(`${option}:`));
+    };
+    const change = async (...args: string[]) => {
+      const { code, stdout, stderr } = await runMortar(['volume', ...args], { url: mortar.url });
+      expect(code, stdout + stderr).toBe(0);
+    };
+    await change('set', 'coded', ...settings);
+    expect(await isSet()).toEqual([true, true]);
+    await change('reset', 'coded', ...Object.keys(options));
+    expect(await isSet()).toEqual([false, false]);
+    expect((await mortar.get('/v1/volumes/coded')).options).not.toHaveProperty(['storage.reserve']);
   });
 
   test('a volume that is full by its quota is not to grow, and the command of the finding gives it room', async () => {

@@ -12,7 +12,8 @@ const files = String.raw`mkdir -p films/2026/a 'small files' empty
   head -c 9M /dev/urandom >films/2026/a/new; mv films/2026/a/new films/2026/a/long.mkv
   head -c 1M /dev/urandom >films/short; ln films/short films/again; ln -s short films/link
   head -c 1M /dev/urandom >"$(printf 'latin\351')"; truncate -s 1G sparse
-  for n in $(seq 30); do head -c $((n * 1100)) /dev/urandom >"small files/$n"; done`;
+  for n in $(seq 30); do head -c $((n * 1100)) /dev/urandom >"small files/$n"; done
+  chown 1001 films/2026/a/long.mkv`;
 
 describeLab('the usage of volumes', () => {
   let mortar: MortarLab;
@@ -55,6 +56,10 @@ describeLab('the usage of volumes', () => {
     // The name that is not UTF-8 was read too.
     expect(usage.directories[0]?.isPartial).toBe(false);
     expect(usage.largestFiles[0]?.path).toBe('/films/2026/a/long.mkv');
+    expect(usage.owners).toMatchObject([
+      { uid: 1001, files: 1, bytes: expect.closeTo(9 * MiB, -5) },
+      { uid: 0 },
+    ]);
     for (const { path, bytes } of [{ path: '/', bytes: usage.files?.bytes ?? 0 }, ...usage.directories]) {
       const du = Number.parseInt(await sh(`du -sB1 '/mnt/${name}${path}'`), 10);
       expect(Math.abs(bytes - du) / du, `${path}: ${bytes}, and ${du} by du`).toBeLessThan(0.02);

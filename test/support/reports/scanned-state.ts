@@ -18,6 +18,8 @@ function scanned(report: Report): Report {
     orphans: report.server === 'gluster2' ? { count: 1, bytes: GiB } : { count: 0, bytes: 0 },
     directories: [row('films', 20, 60), row('films/2026', 2, 10), ...(isFirst ? [row('<b>logs', 5)] : [])],
     hasMoreDirectories: !isFirst,
+    owners: [row('1001', 20, 60), ...(isFirst ? [row('0', 10, 40)] : [])],
+    hasMoreOwners: !isFirst,
     largestFiles: [isFirst ? row('<b>logs/a\u001b[2J', 5) : row('films/long.mkv', 9)],
   };
   const walk = { passedFrom: morning - 3_600_000, entries: 200, tampered: [], hasMore: false, usage };

@@ -158,7 +158,6 @@ const laws: Law[] = [
         'report/replica-words',
         'findings/remedy',
         'volume/scrub-words',
-        'volume/usage-words',
         'volume/volume-words',
       ].map((name) => `shared/model/${name}.ts`),
     ],

@@ -4,6 +4,7 @@ import { isWithin } from '../../../../shared/lib/mount-table.ts';
 import {
   largestFirst,
   maxUsagePathChars,
+  mostOwners,
   mostUsageRows,
   type UsageRow,
   type UsageTally,
@@ -24,7 +25,7 @@ export interface Counted {
   readonly path: string;
   readonly isHandle: boolean;
   readonly entry: {
-    readonly status: Pick<Status, 'mode' | 'links' | 'size' | 'usedBytes'>;
+    readonly status: Pick<Status, 'mode' | 'uid' | 'links' | 'size' | 'usedBytes'>;
     readonly attributes: Attributes;
   };
 }
@@ -59,24 +60,25 @@ const batchLength = 256;
 export interface Tally {
   /** Takes the next entry in the order of the walk. */
   add(counted: Counted): void;
-  sum(): UsageTally;
+  /** Only at the end of the brick are the largest owners known. */
+  sum(isEnd?: boolean): UsageTally;
 }
 
 export function createTally(before: UsageTally, rules: TallyRules): Tally {
   const tally = structuredClone(before);
   const byPath = (rows: readonly UsageRow[]) => new Map(rows.map((row) => [row.path, row]));
   let directories = byPath(tally.directories);
+  const owners = byPath(tally.owners ?? []);
   let [added, current] = [0, ''];
   /** The directory that was last entered. It is listed with its first entry. */
   let entered: UsageRow | undefined;
 
-  function sum(): UsageTally {
-    if (added === 0) return tally;
+  function cutLists(): void {
+    if (added === 0) return;
     tally.directories = keepLargest([...directories.values()], current, rules.rows);
     tally.hasMoreDirectories ||= tally.directories.length < directories.size;
     tally.largestFiles = largestFirst(tally.largestFiles).slice(0, rules.rows);
     [added, directories] = [0, byPath(tally.directories)];
-    return tally;
   }
 
   function addRow({ path, entry }: Counted, row: UsageRow): void {
@@ -84,6 +86,10 @@ export function createTally(before: UsageTally, rules: TallyRules): Tally {
     tally.namedBytes += share;
     tally.files += row.files;
     if (isFile(entry)) tally.largestFiles.push(row);
+    const uid = String(entry.status.uid);
+    const owned = owners.get(uid) ?? (owners.size < mostOwners ? { bytes: 0, files: 0 } : null);
+    if (owned === null) tally.hasMoreOwners = true;
+    else owners.set(uid, { path: uid, bytes: owned.bytes + share, files: owned.files + row.files });
     for (const parent of listedParents(path)) {
       const { bytes = 0, files = 0 } = directories.get(parent) ?? (entered?.path === parent ? entered : {});
       directories.set(parent, { path: parent, bytes: bytes + share, files: files + row.files });
@@ -92,13 +98,17 @@ export function createTally(before: UsageTally, rules: TallyRules): Tally {
   }
 
   return {
-    sum,
+    sum(isEnd = false) {
+      cutLists();
+      const kept = largestFirst([...owners.values()]).slice(0, isEnd ? rules.rows : mostOwners);
+      return { ...tally, owners: kept, ...(kept.length < owners.size && { hasMoreOwners: true }) };
+    },
     add(counted) {
       addBlocks(tally, counted, rules);
       const row = rowOf(counted, rules);
       if (row !== null) addRow(counted, row);
       [added, current] = [added + 1, counted.path];
-      if (added === batchLength) sum();
+      if (added === batchLength) cutLists();
     },
   };
 }

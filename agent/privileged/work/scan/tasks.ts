@@ -88,7 +88,7 @@ function readTurn(task: TurnTask): Turn {
     hasMore,
     gap,
     usedBytes,
-    tally: tally.sum(),
+    tally: tally.sum(cursor === null),
     hasDefaultAcls,
   };
 }
@@ -117,7 +117,7 @@ function countUsage({ brick, volumeId, rules }: OfBrick & { readonly rules: Tall
   const tally = createTally(emptyTally, rules);
   for (const walked of walkBrick(tree, firstCursor, { attributes: countedAttributes })) tally.add(walked);
   requireBrick(brick, volumeId);
-  return { ...tally.sum(), filesystemBytes: Math.min(usedAtStart, usedBytesAt(brick)) };
+  return { ...tally.sum(true), filesystemBytes: Math.min(usedAtStart, usedBytesAt(brick)) };
 }
 
 function judge(tree: Tree, entry: Entry, isHandle: boolean, hasTimes: boolean): Sign | null {

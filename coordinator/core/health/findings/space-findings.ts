@@ -217,10 +217,9 @@ function detailsOfPlan(
   if (isDoubtful && checkPlan(plan, cluster, policiesOf(state)).length > 0) return null;
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = isHelpful(plan);
-  if (status === 'proposed' && givesSpace && plan.risks.length > 0) {
-    const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
+  const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
+  if (status === 'proposed' && givesSpace && (isMove || plan.risks.length > 0))
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };
-  }
   if (!isOpen || !givesSpace) return null;
   if (status !== 'running') return { as: status, PLAN: plan.id };
   if (whyAwaitsUpgrade(cluster, record) !== null) return { as: 'outdated', PLAN: plan.id };

@@ -10,6 +10,8 @@ interface Props<T> extends FieldChoice<T> {
   /** Describes the table for screen readers. */
   readonly caption: string;
   readonly columns?: readonly Column<T>[];
+  /** The buttons of a row. */
+  readonly action?: Column<T>['cell'];
   readonly items: readonly T[];
   /** Shown instead of a table without items. */
   readonly nothing?: ComponentChildren;
@@ -23,6 +25,7 @@ interface Props<T> extends FieldChoice<T> {
 export function Table<T>({
   caption,
   columns: own = [],
+  action,
   items,
   nothing,
   keyOf,
@@ -32,7 +35,11 @@ export function Table<T>({
 }: Props<T>) {
   const [more, setMore] = useState(0);
   if (items.length === 0 && nothing !== undefined) return <Nothing>{nothing}</Nothing>;
-  const columns = [...columnsOf(choice, items), ...own];
+  const columns = [
+    ...columnsOf(choice, items),
+    ...own,
+    ...(action ? [{ title: 'Action', cell: action }] : []),
+  ];
   const shown = atOnce + more;
   return (
     <>

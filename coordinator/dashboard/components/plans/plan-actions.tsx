@@ -6,32 +6,39 @@ import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
-import { Linked, Sentence } from '../elements/text.tsx';
+import { Linked } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
 
-interface PlanActionsProps {
+interface Props {
   readonly plan: PlanSummary;
-  /** Why the plan cannot be approved now; null if it can. It is loaded if it is missing. */
-  readonly obstacle?: PlanView['obstacle'];
+  /** The same with its obstacle and caveats. Lists lack these, so they are loaded for a proposal. */
+  readonly whole?: PlanView | null;
 }
 
-export function PlanActions({ plan, obstacle }: PlanActionsProps) {
-  const { id, status, purpose } = plan;
+export function PlanActions({ plan, whole }: Props) {
+  const { id, status, purpose, effect } = plan;
+  if (status === 'proposed' && whole === undefined) return <ListedProposal plan={plan} />;
   const path = `/v1/plans/${encodeURIComponent(id)}` as const;
+  const isProposed = status === 'proposed';
   return (
     <>
-      {status === 'proposed' && <Proposal plan={plan} />}
       {isShown(plan) && <Stakes of={plan.stakes} />}
-      {(status === 'proposed' || isShown(plan)) && <Risks of={plan.risks} />}
+      {isProposed && !isShown(plan) && (
+        <p class="remedy">
+          Plan: {purpose}
+          {effect !== null && `; it ${effect}`}
+        </p>
+      )}
+      {(isProposed || isShown(plan)) && <Risks of={plan.risks} caveats={whole?.caveats} />}
       <p class="actions">
-        {status === 'proposed' &&
-          (obstacle === undefined ? (
-            <ApproveListed plan={plan} />
-          ) : (
-            <Approve plan={plan} obstacle={obstacle} />
-          ))}
+        {whole?.obstacle && (
+          <span>
+            <Linked text={`The plan cannot be approved now: ${whole.obstacle}`} />
+          </span>
+        )}
+        {isProposed && whole?.obstacle === null && <ApproveButton plan={plan} />}
         {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
         {status === 'paused' && (
           <Action path={`${path}/resume`} needs={roleFor(plan)} weight="main">
@@ -49,52 +56,8 @@ export function PlanActions({ plan, obstacle }: PlanActionsProps) {
   );
 }
 
-/** What an approval approves, and what the plan will still wait for. */
-export function Proposal({ plan }: { plan: PlanSummary }) {
-  const { purpose, effect, waits } = plan;
-  return (
-    <>
-      {!isShown(plan) && (
-        <p class="remedy">
-          Plan: {purpose}
-          {effect !== null && `; it ${effect}`}
-        </p>
-      )}
-      <Waits of={waits} />
-    </>
-  );
-}
-
-export function Waits({ of }: { of: readonly string[] }) {
-  return (
-    <>
-      {of.map((wait) => (
-        <Sentence key={wait} text={`After the approval, ${wait}.`} />
-      ))}
-    </>
-  );
-}
-
-interface ApproveProps {
-  readonly plan: PlanSummary;
-}
-
-function ApproveListed({ plan }: ApproveProps) {
-  const obstacle = useAnswer(questions.obstacle(plan.id)).value?.obstacle ?? null;
-  return <Approve plan={plan} obstacle={obstacle} />;
-}
-
-function Approve({ plan, obstacle }: ApproveProps & { readonly obstacle: string | null }) {
-  if (obstacle !== null) {
-    // Other screens have the obstacle in a finding or in the expansion status.
-    const why = isShown(plan) ? `: ${obstacle}` : '';
-    return (
-      <span title={obstacle}>
-        <Linked text={`The plan cannot be approved now${why}`} />
-      </span>
-    );
-  }
-  return <ApproveButton plan={plan} />;
+function ListedProposal({ plan }: Props) {
+  return <PlanActions plan={plan} whole={useAnswer(questions.obstacle(plan.id)).value} />;
 }
 
 /** More names are in the risks above. */
@@ -104,7 +67,7 @@ const mostNamed = 3;
  * An approval includes the hash of the plan, so no other version can be approved by mistake. A plan with a loss is approved only on its own
  * screen, which shows its stakes, and only after the loss was accepted.
  */
-export function ApproveButton({ plan }: { plan: PlanSummary }) {
+function ApproveButton({ plan }: { plan: PlanSummary }) {
   const { id, hash, stakes = [] } = plan;
   const [accepted, accept] = useState<string | null>(null);
   const names = [...new Set(stakes.flatMap(({ losses }) => losses.map(({ name }) => name)))];

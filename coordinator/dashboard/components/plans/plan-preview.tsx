@@ -16,7 +16,6 @@ import { BalanceTable } from './balance-table.tsx';
 import { Candidates } from './candidates.tsx';
 import { ChoiceForm, choiceFields } from './choice-form.tsx';
 import { DetailTables } from './detail-tables.tsx';
-import { Waits } from './plan-actions.tsx';
 import { PlanEffect } from './plan-effect.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
@@ -121,8 +120,7 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
       <Stakes of={plan?.stakes} />
-      {plan !== null && <Waits of={preview.waits} />}
-      <Risks of={plan?.risks} />
+      {plan !== null && <Risks of={plan.risks} caveats={preview.caveats} />}
       {plan !== null && needsName && <FormFields form={confirmation} layout="rows" />}
       <p class="actions">
         {plan !== null && (

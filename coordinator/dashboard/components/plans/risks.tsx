@@ -1,17 +1,29 @@
-// The risks of a change, for the place right above its approval.
+// The caveats and risks of a change, for the place right above its approval.
 import type { Risk } from '../../../../shared/model/plan/risk.ts';
 
-/** Empty without risks. */
-export function Risks({ of = [] }: { of: readonly Risk[] | undefined }) {
-  if (of.length === 0) return null;
+interface Props {
+  readonly of: readonly Risk[] | undefined;
+  readonly caveats?: readonly string[] | undefined;
+}
+
+export function Risks({ of = [], caveats = [] }: Props) {
   return (
-    <div class="risks" role="note" aria-label="Risks">
-      <strong>Risks</strong>
-      <ul>
-        {of.map(({ sentence }) => (
-          <li key={sentence}>{sentence}</li>
-        ))}
-      </ul>
-    </div>
+    <>
+      {caveats.map((sentence) => (
+        <p key={sentence} class="caveat">
+          {sentence}
+        </p>
+      ))}
+      {of.length > 0 && (
+        <div class="risks" role="note" aria-label="Risks">
+          <strong>Risks</strong>
+          <ul>
+            {of.map(({ sentence }) => (
+              <li key={sentence}>{sentence}</li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
   );
 }

@@ -78,8 +78,7 @@ const planned = {
   },
   'move-proposed': {
     cause: `One subvolume needs space, and a rebalance is pending approval. ${riskOfMoves}`,
-    remedy:
-      'Delete files, or enlarge the disks of that subvolume. Otherwise read the risks of the plan, pause the programs that write, and approve it.',
+    remedy: 'Delete files, or enlarge the disks of that subvolume. Otherwise read the plan, and approve it.',
     command: 'mortar plan show PLAN',
     actions: ['show-plan'],
   },

@@ -55,11 +55,8 @@ describe('a preview', () => {
     expect(words(preview(off, { throttle: 'lazy' }).plan!)).toEqual(['fix-layout', 'lazy', 'rebalance']);
   });
 
-  test.each([
-    [false, ['writes-lost-after-chmod']],
-    [true, []],
-  ])('warns of a late change only if files move (layout only: %s)', (isLayoutOnly, codes) => {
-    expect(preview(uneven, { isLayoutOnly }).plan?.risks?.map(({ code }) => code) ?? []).toEqual(codes);
+  test.each([false, true])('has no risk (layout only: %s)', (isLayoutOnly) => {
+    expect(preview(uneven, { isLayoutOnly }).plan?.risks).toEqual([]);
   });
 
   const scanned = (files: number, largestGiB: number[]): StateSpec => {

@@ -66,10 +66,7 @@ test.each([true, undefined] as const)('busy files move, with their risk, if take
   ) as Preview;
   expect(decision.kind).toBe('proposed');
   expect(plan?.steps.find((step) => step.kind === 'rebalance')?.takesBusy).toBe(takesBusy);
-  expect(plan?.risks.map(({ code }) => code)).toEqual([
-    'writes-lost-after-chmod',
-    ...(takesBusy ? ['busy-files-moved'] : []),
-  ]);
+  expect(plan?.risks.map(({ code }) => code)).toEqual(takesBusy ? ['busy-files-moved'] : []);
 });
 
 const kinds = (plan: Plan | null) => plan?.steps.map(({ kind }) => kind);

@@ -26,11 +26,7 @@ const lockedOnLeaving = all(
 );
 
 export const passingCases: Record<string, HazardCase> = {
-  'writes-lost-after-chmod': {
-    of: 'writes-lost-after-chmod',
-    appears: {},
-    warns: ['writes-lost-after-chmod', moves],
-  },
+  'writes-lost-after-chmod': { of: 'writes-lost-after-chmod', appears: {} },
   'a volume without a thin arbiter': { of: 'thin-arbiter', appears: {} },
   'a deleted open file': {
     of: 'deleted-open-files',

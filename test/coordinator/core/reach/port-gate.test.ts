@@ -1,5 +1,6 @@
 // Steps with new bricks wait until their ports are proved open, and an expansion ends with a proof.
 import { expect, test } from 'vitest';
+import { foreseeWaits } from '../../../../coordinator/core/execution/foresee-waits.ts';
 import { portFindings } from '../../../../coordinator/core/health/findings/port-findings.ts';
 import { whyPortsClosed } from '../../../../coordinator/core/reach/port-gate.ts';
 import {
@@ -205,10 +206,20 @@ test.each<[Checked, Change, string[]]>([
   [{}, unchanged, []],
   [{}, withClient, []],
   [{}, connectedTo(['172.17.0.2'], []), []],
-  [{ rules: { gluster2: closedRange } }, unchanged, ['the plan has to wait: traffic from gluster1']],
+  [{ rules: { gluster2: closedRange } }, unchanged, []],
 ])('the plan names what is not proved (%#)', (checked, change, parts) => {
   const { risks = [] } = expansion().run(checked, change, 1).plan;
   expect(risks.map(({ sentence }) => sentence)).toEqual(parts.map((part) => expect.stringContaining(part)));
+});
+
+test('a closed range is foreseen before the step that waits for it', () => {
+  const pool = expansion();
+  const checked = { rules: { gluster2: closedRange } };
+  const record = pool.run(checked, unchanged, 1);
+  const state = stateOf(pool.pool, { change: checking({ askedAt: pool.pool.now, ...checked }) });
+  expect(foreseeWaits(state, viewCluster(state, pool.pool.now), record)).toEqual([
+    expect.stringMatching(/^step \d+ will be waiting: traffic from gluster1/),
+  ]);
 });
 
 test('a client without an agent is a note', () => {

@@ -11,11 +11,11 @@ const rules = { subvolumes: 1, dataBricks: 1, rows: 2 };
 const file = (
   path: string,
   bytes: number,
-  { attributes = {}, links = 2, mode = 0o100644 } = {},
+  { attributes = {}, links = 2, mode = 0o100644, uid = 0 } = {},
 ): Counted => ({
   path,
   isHandle: false,
-  entry: { status: { mode, links, size: bytes, usedBytes: bytes }, attributes },
+  entry: { status: { mode, uid, links, size: bytes, usedBytes: bytes }, attributes },
 });
 const link = (bytes: number, links: number) => ({
   ...file('.glusterfs/aa/bb/g', bytes, { links }),
@@ -46,6 +46,20 @@ test('a directory of many small files overtakes earlier ones, and the lists stay
       { path: 'd49/sub', bytes: 149 },
     ],
     largestFiles: [{ path: 'd49/sub/f' }, { path: 'd48/sub/f' }],
+  });
+});
+
+test('an owner of many small files overtakes others across turns, and the last list is short', () => {
+  const early = [1, 2, 3].map((uid) => file(`big${uid}`, 100 + uid, { uid }));
+  const late = Array.from({ length: 300 }, (_, at) => file(`small${at}`, 1, { uid: 7 }));
+  const before = [...early, ...late].reduce((tally, entry) => addToTally(tally, [entry], rules), emptyTally);
+  expect(before.hasMoreOwners).toBeUndefined();
+  expect(createTally(before, rules).sum(true)).toMatchObject({
+    owners: [
+      { path: '7', bytes: 300, files: 300 },
+      { path: '3', bytes: 103, files: 1 },
+    ],
+    hasMoreOwners: true,
   });
 });
 

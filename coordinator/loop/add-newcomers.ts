@@ -1,0 +1,45 @@
+// Adds new servers with slots to the pool, by declaring them. A server that an operator has taken out of the pool or the declaration is not new.
+import { MortarError } from '../../shared/lib/errors.ts';
+import { dayMs } from '../../shared/lib/time.ts';
+import type { ServerName } from '../../shared/model/names.ts';
+import { declareNewcomers } from '../core/declared/declare-newcomers.ts';
+import { isInPool } from '../core/goals/plan-pool.ts';
+import type { Store } from '../store/open-store.ts';
+import type { Coordination } from './coordination.ts';
+import type { Current } from './current.ts';
+
+/** Returns the task of a periodic job. A server must be outside at two turns, because an operator may be probing it by hand. */
+export function createNewcomerAdder(edges: {
+  look: () => Current | null;
+  store: Pick<Store, 'loadMembership'>;
+  declare: Coordination['declare'];
+}): () => void {
+  const settled = new Set<ServerName>();
+  let waiting = new Set<ServerName>();
+  let logged = '';
+  return () => {
+    const current = edges.look();
+    if (current === null) return;
+    const { state, cluster } = current;
+    for (const { name } of [
+      ...cluster.servers.filter(isInPool),
+      ...(state.declaration?.cluster.servers ?? []),
+    ])
+      settled.add(name);
+    const outside = cluster.servers.filter(({ name, role }) => role === 'server' && !settled.has(name));
+    const due = outside.filter(({ name }) => waiting.has(name));
+    waiting = new Set(outside.map(({ name }) => name));
+    if (due.length === 0) return;
+    // `settled` does not outlast a restart.
+    const joinedAt = new Map(
+      edges.store.loadMembership().members.map((each) => [each.server, each.joinedAt]),
+    );
+    const recent = due.filter(({ name }) => cluster.now - (joinedAt.get(name) ?? cluster.now) < dayMs);
+    const declared = declareNewcomers(state, cluster, recent);
+    if (declared === null) return;
+    const [refusal] = edges.declare({ cluster: declared, remove: [], only: ['pool'] }, 'Mortar').refusals;
+    if (refusal === undefined || refusal.sentence === logged) return;
+    logged = refusal.sentence;
+    throw new MortarError('conflict', logged);
+  };
+}
