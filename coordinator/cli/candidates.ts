@@ -1,12 +1,11 @@
 // Shows the slots that were considered for new bricks: in a table, or as a summary with each reason once.
 import { counted } from '../../shared/lib/counted.ts';
 import type { Candidate } from '../../shared/model/plan/plan.ts';
-import { candidateFields } from '../columns/plans.ts';
+import { candidateFields, countCandidates } from '../columns/plans.ts';
 import { unbroken } from './fold.ts';
 import { renderList } from './list/list.ts';
 import { printable } from './table.ts';
 
-const verdicts = ['chosen', 'possible', 'refused'] as const;
 const mostReasons = 10;
 /** Next to other answers. */
 const fewReasons = 4;
@@ -15,13 +14,12 @@ const fewReasons = 4;
 export function renderCandidates(candidates: readonly Candidate[], isWide: boolean): string {
   if (candidates.length === 0) return '';
   if (isWide) return renderList({ fields: candidateFields, empty: '' }, candidates, null);
-  const counts = verdicts.map((each) => `${candidates.filter((one) => one.verdict === each).length} ${each}`);
   const reasons = describeSlots(
     candidates.filter(({ verdict }) => verdict === 'refused'),
     fewReasons,
   );
   return [
-    `${counted(candidates.length, 'slot')} considered: ${counts.join(', ')} (to list them: ${unbroken('-o wide')})\n`,
+    `${countCandidates(candidates)} (to list them: ${unbroken('-o wide')})\n`,
     ...reasons.map((reason) => `  - refused ${printable(reason)}\n`),
   ].join('');
 }

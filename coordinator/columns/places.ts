@@ -24,6 +24,7 @@ export const diskFields: readonly Field<DiskView>[] = [
     words: ['passed', 'warning', 'failing', 'asleep', 'unknown'],
     standing: ({ standing }) => standing,
     value: ({ smart }) => smart?.health ?? null,
+    text: ({ standing }) => (standing === null ? '-' : labelOf(standing)),
   },
   {
     title: 'SLOTS',

@@ -1,5 +1,6 @@
 // The columns of plans and their parts, PURE.
 
+import { counted } from '../../shared/lib/counted.ts';
 import { journalEvents } from '../../shared/model/plan/journal-events.ts';
 import type { Balance, Candidate } from '../../shared/model/plan/plan.ts';
 import { planStatuses, planWords } from '../../shared/model/plan/plan-statuses.ts';
@@ -13,7 +14,7 @@ export const planFields: readonly Field<PlanSummary>[] = [
   { title: 'PLAN', names: 'item', value: ({ id }) => id },
   { title: 'PURPOSE', names: 'item', canShrink: true, value: ({ purpose }) => purpose },
   {
-    ...stateField([...planStatuses, 'waiting', 'pausing']),
+    ...stateField(planStatuses),
     title: 'STATUS',
     shown: planWords,
     value: ({ status }) => status,
@@ -91,3 +92,11 @@ export const journalFields: readonly Field<JournalView['items'][number]>[] = [
   { title: 'SERVER', names: 'server', canDrop: true, value: ({ server }) => server },
   { title: 'MESSAGE', isText: true, value: ({ message }) => message },
 ];
+
+export const verdicts = ['chosen', 'possible', 'refused'] as const;
+
+/** Returns `9 slots considered: 3 chosen, 4 possible, 2 refused`. */
+export function countCandidates(candidates: readonly Candidate[]): string {
+  const counts = verdicts.map((each) => `${candidates.filter((one) => one.verdict === each).length} ${each}`);
+  return `${counted(candidates.length, 'slot')} considered: ${counts.join(', ')}`;
+}

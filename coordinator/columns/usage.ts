@@ -37,7 +37,7 @@ export function describeScan({ volume, unscanned }: UsageView): string {
   return `${lack} To scan now: mortar volume usage ${volume} --refresh`;
 }
 
-/** Returns each list that has rows, as `draw` makes it. The first column identifies a row. */
+/** Returns each list that has rows, as `draw` makes it. */
 export function usageTables<Drawn>(
   usage: UsageView,
   draw: <Item>(caption: string, fields: readonly Field<Item>[], items: readonly Item[]) => Drawn,

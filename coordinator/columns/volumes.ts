@@ -4,6 +4,7 @@ import { formatDuration } from '../../shared/lib/duration.ts';
 import { formatAmount } from '../../shared/lib/format-amount.ts';
 import { usedPercent } from '../../shared/lib/percent.ts';
 import { describeTrend } from '../../shared/model/report/heal-reasons.ts';
+import { describeAspects } from '../../shared/model/volume/scrub-words.ts';
 import {
   decisionKinds,
   decisionWords,
@@ -12,6 +13,7 @@ import {
 } from '../../shared/model/volume/volume-words.ts';
 import type { DirectoryQuotaView } from '../api/views/directory-quota-view.ts';
 import type { HealView } from '../api/views/heal-view.ts';
+import type { ScrubView } from '../api/views/scrub-view.ts';
 import type { SubvolumeView, VolumeSummary, VolumeView } from '../api/views/volume-view.ts';
 import type { Field } from './field.ts';
 import { shareField, stateField, usageField } from './field.ts';
@@ -146,4 +148,14 @@ export const healFields: readonly Field<HealView['entries'][number]>[] = [
     text: ({ since }) => formatDuration(Math.max(0, Date.now() - since)),
   },
   { title: 'REASON', isText: true, value: ({ sentence }) => sentence },
+];
+
+export const differenceFields: readonly Field<ScrubView['differences'][number]>[] = [
+  {
+    title: 'PATH',
+    canShrink: true,
+    value: ({ path, shardOf }) => (shardOf ? `${path} (of ${shardOf})` : path),
+  },
+  { title: 'DIFFERENCE', value: ({ aspects }) => describeAspects(aspects) },
+  { title: 'OUTLIERS', isText: true, value: ({ outliers }) => outliers.join(', ') || 'unknown' },
 ];

@@ -2,6 +2,7 @@
 // its own queue.
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { sortedByText } from '../../shared/lib/compare-text.ts';
 import { didYouMean } from '../../shared/lib/did-you-mean.ts';
 import { describeError, MortarError } from '../../shared/lib/errors.ts';
 import type { News, Notification, Notified, Tested } from '../../shared/model/findings/notification.ts';
@@ -36,6 +37,8 @@ export function createNotifier(edges: {
   let leftOver = stored.deliveries;
   let queues = new Map<string, { queue: DeliveryQueue; target: Target }>();
   let isStarted = false;
+  /** When the first target was added. Plans that have completed before are not news. */
+  let firstAt = 0;
   let own = createStoredTargets(store);
   let configured: { readonly targets: readonly Target[]; readonly page: string | null } = {
     targets: [],
@@ -53,8 +56,9 @@ export function createNotifier(edges: {
     const isChanged = telling.told !== told;
     told = telling.told;
     const isOutdated = outdatedBy(telling);
+    const news = telling.news.filter(({ event, at }) => event !== 'plan-done' || at >= firstAt);
     for (const { queue, target } of queues.values()) {
-      const chosen = chooseNews(afterWithdrawal(telling.news, queue.withdraw(isOutdated)), target.wanted);
+      const chosen = chooseNews(afterWithdrawal(news, queue.withdraw(isOutdated)), target.wanted);
       if (chosen === null) queue.goOn();
       else queue.add(notificationOf(chosen));
     }
@@ -64,7 +68,7 @@ export function createNotifier(edges: {
 
   return {
     /** Each target, by name. */
-    targets: (): Notified[] => [...queues.values()].map(({ queue }) => queue.state()),
+    targets: (): Notified[] => sortedByText(queues, ([name]) => name).map(([, { queue }]) => queue.state()),
     /** Sends a test notification to the target of that name, or to all. Throws MortarError('not-found') if there is none. */
     async test(name: string | null): Promise<Tested[]> {
       const asked = [...queues].filter(([each]) => name === null || each === name);
@@ -144,6 +148,7 @@ export function createNotifier(edges: {
       ([name, settings]) => createTarget(name, settings, configured.page) ?? [],
     );
     const before = queues;
+    if (isStarted && before.size === 0) firstAt = clock.now();
     queues = new Map(
       [...configured.targets, ...added].map((target) => {
         const queue = before.get(target.name)?.queue;

@@ -46,7 +46,7 @@ const risksOfMoves = [
     sentence:
       'after a crash, the old copies of moved files can also return: check for names that are listed twice',
   },
-] as Risk[];
+] as { code: string; sentence: string }[] as Risk[];
 
 /**
  * The first plans had no risks. Repairs did not name the copy that must remain, so they end: the hash allows no change of a step. The first

@@ -42,6 +42,7 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
   const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
   const type = (page: Page, label: string, text: string) => typeSlowly(field(page, label), text);
   const submit = (page: Page) => page.keyboard.press('Enter');
+  const refusalOn = (page: Page) => page.waitForResponse((response) => response.status() === 409);
   /** The problem that stands at a field. */
   async function problemAt(page: Page, label: string): Promise<string> {
     const invalid = field(page, label).and(page.locator('[aria-invalid]'));
@@ -106,6 +107,22 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     await page.getByRole('note', { name: 'Risks' }).getByText('archive').first().waitFor();
   });
 
+  test('keeps a refusal that a later preview does not know, and puts a no at its field', async () => {
+    const page = await open('alice', '#/policy/films');
+    await page.route('**/v1/volumes/films/policy?*', (route) =>
+      route.fulfill({ status: 503, json: { detail: 'no leader' } }),
+    );
+    await page.getByRole('textbox').first().fill('17');
+    await submit(page);
+    await page.getByText('with this policy').or(page.getByLabel('Effect of the changes')).waitFor();
+    await page.getByRole('alert').getByText('no leader').waitFor();
+    await page.goto(`${fleet.url}/#/volumes`);
+    await press(page, 'Create volume');
+    await type(page, 'Name', 'films');
+    await submit(page);
+    await expect.poll(() => field(page, 'Name').getAttribute('aria-invalid'), patience).toBe('true');
+  });
+
   test('sets an option of a volume, and resets it', async () => {
     const option = 'performance.cache-size';
     const present = async () => (await fleet.get('/v1/volumes/archive')).options[option];
@@ -147,8 +164,9 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     ]);
     await submit(bob);
     await expect.poll(share, patience).toMatchObject({ allow: ['10.0.5.1'] });
-    await submit(alice);
-    await alice.getByRole('alert').getByText('the share team was changed since it was read').waitFor();
+    await Promise.all([refusalOn(alice), submit(alice)]);
+    await alice.getByText('This was changed elsewhere').waitFor();
+    expect(await alice.getByRole('alert').count()).toBe(0);
     await alice.getByText('Clients: now 10.0.5.1', { exact: true }).waitFor();
     expect(await field(alice, 'Clients').inputValue()).toBe('10.0.5.1, 10.0.5.2, 10.0.5.3');
     expect(await share()).toMatchObject({ allow: ['10.0.5.1'] });
@@ -206,6 +224,9 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     await page.keyboard.type('# mine\n', { delay: 150 });
     await leaveAndReturn(page);
     expect(await text.inputValue()).toMatch(/^# mine\n/);
+    await press(page, 'Load the existing cluster');
+    await press(page, 'Restore the earlier text');
+    expect(await text.inputValue()).toMatch(/^# mine\n/);
 
     const { cluster } = await fleet.get('/v1/cluster/export');
     const theirs = { ...cluster, clients: [{ name: 'web1', address: '10.0.9.1' }] };
@@ -213,8 +234,7 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     await page.getByText('This was changed elsewhere').waitFor();
     await press(page, 'Preview changes');
     await page.getByLabel('Remove web1').click();
-    await press(page, 'Apply');
-    await page.getByText('the declaration was changed since it was read').waitFor();
+    await Promise.all([refusalOn(page), press(page, 'Apply')]);
     expect((await fleet.get('/v1/cluster/declared')).cluster.clients).toHaveLength(1);
   });
 

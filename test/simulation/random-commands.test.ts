@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
 import { serverNamed } from '../../coordinator/core/cluster/cluster.ts';
 import { openPlans } from '../../coordinator/core/cluster/plan-index.ts';
+import { noSuchServer } from '../../coordinator/core/cluster/unknown-names.ts';
 import type { ShareChange } from '../../coordinator/core/declared/change-shares.ts';
 import { compareWithReality } from '../../coordinator/core/declared/compare-with-reality.ts';
 import { declareDisks } from '../../coordinator/core/declared/declare-disks.ts';
@@ -154,6 +155,7 @@ async function runCommands(names: readonly CommandName[]): Promise<string[]> {
         await pass(15_000);
         void api().membership.retire(server, 'ann');
         await pass(15_000);
+        expect(noSuchServer(api().current(), server)).toContain('was retired at');
       }
       await expectSettled(api(), name);
       await expectSameStates(api());

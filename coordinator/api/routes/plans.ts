@@ -7,7 +7,7 @@ import { isDeletion } from '../../../shared/model/access-roles.ts';
 import { PlanId, ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { cutsOffClients, type PlanRequest, volumesOf } from '../../../shared/model/plan/goal.ts';
 import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan/plan.ts';
-import { planStatuses } from '../../../shared/model/plan/plan-statuses.ts';
+import { finerStatuses, planStatuses } from '../../../shared/model/plan/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { PlanAnswer } from '../../loop/plan-requests.ts';
@@ -23,6 +23,7 @@ import {
   ServerPlanRequestBody,
   serverPlanRequestIn,
 } from '../views/plan-request.ts';
+import { planStanding } from '../views/plan-standing.ts';
 import {
   ListedPlan,
   listPlan,
@@ -95,7 +96,11 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       querystring: Strict({
         ...pageQuery,
         volume: Type.Optional(VolumeName),
-        status: Type.Optional(OneOf(planStatuses, { description: 'Status of the plans.' })),
+        status: Type.Optional(
+          OneOf([...planStatuses, ...finerStatuses], {
+            description: 'Status of the plans, or the word of their `standing`.',
+          }),
+        ),
         open: Type.Optional(
           Type.Boolean({
             description: 'Whether the plan is pending approval or in progress.',
@@ -108,11 +113,13 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
         const { query } = request;
         const current = coordination.current();
         const wanted = [...current.state.plans.values()].filter(
-          ({ plan, status }) =>
+          (record) =>
             (query.volume === undefined ||
-              volumesOf(plan.goal).some(({ volume }) => volume === query.volume)) &&
-            (query.status === undefined || status === query.status) &&
-            (query.open === undefined || isOpen(status) === query.open),
+              volumesOf(record.plan.goal).some(({ volume }) => volume === query.volume)) &&
+            (query.status === undefined ||
+              record.status === query.status ||
+              planStanding(record, current).word === query.status) &&
+            (query.open === undefined || isOpen(record.status) === query.open),
         );
         const { items, next } = paginate(foundBy(request, current, wanted), newestFirst, query);
         return { items: items.map((record) => listPlan(record, current)), next };

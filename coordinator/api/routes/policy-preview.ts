@@ -6,6 +6,7 @@ import { policyFields } from '../../../shared/model/policy/policy-fields.ts';
 import { Nullable, Strict } from '../../../shared/model/schema.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Coordination } from '../../loop/coordination.ts';
+import { refuseUnknownPlaces } from '../known-names.ts';
 import { nextTurn } from '../take-turns.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
 import {
@@ -47,7 +48,9 @@ export function addPolicyPreviewRoutes(api: Api, coordination: Coordination) {
         const before =
           volume === null || reset ? current.state.intent.defaults : policyOf(current.state, volume);
         const preview = await previewPolicy(current, request.body, nextTurn);
-        return { ...preview, policy: preview.change && changedPolicy(before, preview.change) };
+        const policy = preview.change && changedPolicy(before, preview.change);
+        if (policy !== null) refuseUnknownPlaces(request, current, { before, after: policy });
+        return { ...preview, policy };
       },
     }),
   ];

@@ -12,6 +12,7 @@ import { type SubvolumeKey, subvolumeKey } from '../../core/cluster/subvolume-ke
 import { noHistory } from '../../core/forecast/fold-history.ts';
 import type { Sample } from '../../core/forecast/sample.ts';
 import { trendOf, usefulHistoryMs } from '../../core/forecast/trend.ts';
+import { isInPool } from '../../core/goals/plan-pool.ts';
 import { sumOfHistories } from '../../core/growth/volume-history.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
@@ -99,9 +100,15 @@ function sumNow(subvolumes: readonly PresentUse[], pastOf: PastOf): Omit<Sample,
   return sum;
 }
 
-function emptySlotsOf({ slots }: Cluster): CapacityView['emptySlots'] {
+function emptySlotsOf({ slots, servers }: Cluster): CapacityView['emptySlots'] {
+  // Before there is a pool, all servers may form it.
+  const pool = new Set(servers.filter(isInPool).map(({ name }) => name));
   const empty = slots.filter(
-    ({ slot, bricks, filesystem }) => slot.problem === null && bricks.length === 0 && filesystem !== null,
+    ({ server, slot, bricks, filesystem }) =>
+      slot.problem === null &&
+      bricks.length === 0 &&
+      filesystem !== null &&
+      (pool.size === 0 || pool.has(server)),
   );
   return { total: empty.length, freeBytes: spaceUnder(empty)?.freeBytes ?? 0 };
 }

@@ -110,7 +110,12 @@ function clusterStanding(
   const base = standing(isUnknown ? unknown : statusWords[status], status === 'ok' ? 'good' : status);
   const { maintenance } = state.intent;
   const unexpected = findings.filter(({ expected }) => expected === undefined);
-  return withFindings(maintenance === undefined ? base : withNote(base, 'maintenance', 'busy'), unexpected);
+  const planned = maintenance === undefined ? base : withNote(base, 'maintenance', 'busy');
+  const expected = findings.length - unexpected.length;
+  return withFindings(
+    expected === 0 ? planned : withNote(planned, `${expected} expected`, 'busy'),
+    unexpected,
+  );
 }
 
 /** Without its cache, the coordinator knows them only as peers of others. The absence of a server in maintenance is no surprise. */
@@ -166,11 +171,12 @@ function summarize(
   if (worst === undefined || critical + warning === 0) {
     if (awaited.length > 0) return `The coordinator is still ${waiting}.`;
     const clients = counts.clients.total === 0 ? '' : `${counted(counts.clients.fresh, 'client')}, `;
-    const { up, total } = counts.bricks;
-    const bricks = `${up === total ? '' : `${up} of `}${counted(total, 'brick')}`;
+    const some = (part: number, total: number, noun: string): string =>
+      `${part === total ? '' : `${part} of `}${counted(total, noun)}`;
+    const bricks = some(counts.bricks.up, counts.bricks.total, 'brick');
     const stopped = volumes.filter(({ volume }) => volume.status !== 'started').length;
     const idle = stopped === 0 ? '' : ` (${stopped} not started)`;
-    return `Healthy: ${counted(counts.servers.fresh, 'server')}, ${clients}${counted(counts.volumes, 'volume')}${idle}, ${bricks} up.`;
+    return `Healthy: ${some(counts.servers.fresh, counts.servers.total, 'server')}, ${clients}${counted(counts.volumes, 'volume')}${idle}, ${bricks} up.`;
   }
   const others = critical + warning - counts.consequences - 1;
   const sentence = awaited.length === 0 ? worst.sentence : `${worst.sentence}; still ${waiting}`;

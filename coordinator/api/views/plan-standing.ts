@@ -41,9 +41,12 @@ export function planStanding(record: PlanRecord, { state, cluster }: Seen): Stan
 const stepSeverities = { waiting: 'quiet', done: 'good', failed: 'critical' } as const;
 
 /** A step is interrupted if its plan ended while it was in progress. */
-export function stepStanding({ status }: StepProgress, { endedAt }: PlanRecord): Standing {
-  if (status !== 'ordered') return standing(status, stepSeverities[status]);
-  return endedAt === null ? standing('in progress', 'busy') : standing('interrupted', 'quiet');
+export function stepStanding({ status, message: reason }: StepProgress, { endedAt }: PlanRecord): Standing {
+  if (status !== 'ordered') return standing(status, stepSeverities[status], { reason });
+  if (endedAt === null) return standing('in progress', 'busy', { reason });
+  return standing('interrupted', 'quiet', {
+    reason: reason && `last report: ${reason.replace(' so far', '')}`,
+  });
 }
 
 /** Returns `adds 7.8 TiB with 3 bricks` or `moves about 144 GiB`. Null if the plan neither changes the size nor moves files. */

@@ -22,6 +22,7 @@ import { rateOf, whyNoScrub } from '../../core/scrubs/scrub-turns.ts';
 import type { Current } from '../../loop/current.ts';
 import { exposeGauges, seconds } from './expose-gauges.ts';
 import { Count } from './page.ts';
+import { Standing, standing } from './standing.ts';
 
 const mostShown = 200;
 /** How long the possible losses of a crash are mentioned. */
@@ -39,6 +40,8 @@ export type ScrubSummaryView = Static<typeof ScrubSummaryView>;
 export const ScrubView = Type.Object({
   volume: VolumeName,
   ...ScrubSummaryView.properties,
+  /** Null while none runs, and the last one has found nothing. */
+  standing: Nullable(Standing),
   /** Why no scrub can be started. */
   obstacle: Nullable(Type.String()),
   running: Nullable(
@@ -108,6 +111,7 @@ export function viewScrubs(current: Current, whole: ClusterVolume): ScrubView {
   return {
     volume: volume.name,
     ...(summarizeScrubs(current, whole) ?? { proved: never, differing: 0, isRunning: false }),
+    standing: scrubStanding(judged.verdict, progress),
     obstacle,
     running: progress && { ...progress, canCancel: 'record' in cancelScrub(state, whole, now) },
     ...judged,
@@ -139,6 +143,15 @@ export function viewScrubs(current: Current, whole: ClusterVolume): ScrubView {
     next: obstacle === null ? nextScrub(state, volume, now) : null,
     bytesPerSecond: rateOf(state, volume, progress?.reason),
   };
+}
+
+function scrubStanding(
+  verdict: ScrubView['verdict'],
+  running: { whyPaused: string | null } | null,
+): Standing | null {
+  if (verdict === 'differ') return standing('copies differ', 'critical');
+  if (running === null) return verdict === 'failed' ? standing('failed', 'warning') : null;
+  return running.whyPaused === null ? standing('in progress', 'busy') : standing('paused', 'quiet');
 }
 
 export function exposeScrubs(current: Current): string {

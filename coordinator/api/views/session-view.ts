@@ -6,6 +6,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
 import { replicaStates, replicaSubject, sessionsOf } from '../../core/cluster/volume-sessions.ts';
 import type { Current } from '../../loop/current.ts';
+import { Standing, standing, withFindings } from './standing.ts';
 
 export const ReplicaView = Type.Object({
   target: Type.String({ description: '`USER@HOST::VOLUME`' }),
@@ -13,6 +14,7 @@ export const ReplicaView = Type.Object({
     description:
       'The state of the worst subvolume. `missing`: a server does not take part in the session yet',
   }),
+  standing: Standing,
   /** The servers in that state. */
   servers: Type.Array(Type.String()),
   isFirstCopy: Type.Boolean({
@@ -26,10 +28,29 @@ export const ReplicaView = Type.Object({
 });
 export type ReplicaView = Static<typeof ReplicaView>;
 
+const standings = {
+  active: standing('copying', 'good'),
+  unknown: standing('unknown', 'quiet'),
+  starting: standing('starting', 'busy'),
+  paused: standing('paused', 'warning'),
+  stopped: standing('stopped', 'warning'),
+  faulty: standing('faulty', 'warning'),
+  missing: standing('not set up on all servers', 'warning'),
+};
+
 export function viewReplicas({ findings }: Current, volume: ClusterVolume): ReplicaView[] {
   return sessionsOf(volume).map(({ target, state, servers, isFirstCopy, behindSince, check }) => {
     const subject = replicaSubject(volume.volume.name, target);
     const own = findings.filter((finding) => finding.subject === subject);
-    return { target, state, servers: [...servers], isFirstCopy, behindSince, check, findings: own };
+    return {
+      target,
+      state,
+      standing: withFindings(standings[state], own),
+      servers: [...servers],
+      isFirstCopy,
+      behindSince,
+      check,
+      findings: own,
+    };
   });
 }

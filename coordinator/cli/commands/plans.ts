@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { finerStatuses, planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { labelOf } from '../../columns/field.ts';
 import { growthOf, hasSizes, planFields } from '../../columns/plans.ts';
@@ -28,7 +28,7 @@ export function addPlanList(parent: MortarCommand, usage = 'plans [plan]'): void
   parent
     .listCommand(usage, 'List plans, or show one with its steps and events')
     .option('--volume <name>', 'Only this volume')
-    .option('--status <status>', `Only this status: ${planStatuses.join(', ')}`)
+    .option('--status <status>', `Only this status: ${[...planStatuses, ...finerStatuses].join(', ')}`)
     .watchAction(async (run, id: string | undefined, options: Wanted) => {
       if (id !== undefined) return await showPlan(run, id);
       const { volume } = options;
@@ -118,7 +118,7 @@ function renderPlan(plan: PlanView, width: number | null): string {
       standing.word,
       String(progress.attempts),
       description,
-      progress.message ?? '-',
+      standing.reason ?? '-',
     ]),
     width,
   );

@@ -4,15 +4,17 @@ import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { describeAspects, describeProof } from '../../../shared/model/volume/scrub-words.ts';
+import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import type { ScrubView } from '../../api/views/scrub-view.ts';
+import { differenceFields } from '../../columns/volumes.ts';
 import { size } from '../../columns/wording.ts';
 import { everydayHelp } from '../everyday-help.ts';
 import { follow, waitByDefault } from '../follow.ts';
+import { renderList } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Progress } from '../progress-lines.ts';
 import type { Run } from '../run.ts';
-import { printable, renderTable } from '../table.ts';
+import { printable } from '../table.ts';
 
 interface Options {
   content?: boolean;
@@ -101,22 +103,14 @@ function renderScrub(scrub: ScrubView, width: number | null, isWide: boolean): s
     next && !running && `next scrub: ${atTime(next.at)} (${next.readsContent ? 'content' : 'metadata'})`,
   ];
   const shown = isWide ? scrub.differences : scrub.differences.slice(0, mostRows);
-  const table = renderTable(
-    [{ title: 'PATH', canShrink: true }, { title: 'DIFFERENCE' }, { title: 'OUTLIERS', isText: true }],
-    shown.map(({ path, shardOf, aspects, outliers }) => [
-      shardOf === undefined ? path : `${path} (of ${shardOf})`,
-      describeAspects(aspects),
-      outliers.join(', ') || 'unknown',
-    ]),
-    width,
-  );
+  const table = renderList({ fields: differenceFields, empty: '' }, shown, width);
   const advice = [
     ...(shown.length < differing ? lists.map(({ server, path }) => `All paths, on ${server}: ${path}`) : []),
     shown.length > 0 && `To repair them: mortar repair copies-differ ${volume}`,
     differing > 0 && shown.length === 0 && !running && `To compare them again: mortar volume scrub ${volume}`,
     scrub.canAccept && `To end the finding without a proof: mortar volume scrub ${volume} --accept`,
   ];
-  return [lines(head), shown.length > 0 ? table : '', lines(advice)].filter((part) => part !== '').join('\n');
+  return [lines(head), table, lines(advice)].filter((part) => part !== '').join('\n');
 }
 
 function lines(all: readonly (string | false | null)[]): string {

@@ -3,7 +3,7 @@
 import { counted } from '../../../shared/lib/counted.ts';
 import { atTime } from '../../../shared/lib/time.ts';
 import { isUnbalanced } from '../../../shared/model/policy/is-unbalanced.ts';
-import { describeCheck, replicaWords } from '../../../shared/model/report/replica-words.ts';
+import { describeCheck } from '../../../shared/model/report/replica-words.ts';
 import { describeProof } from '../../../shared/model/volume/scrub-words.ts';
 import type { VolumeSummary, VolumeView } from '../../api/views/volume-view.ts';
 import { labelOf } from '../../columns/field.ts';
@@ -165,9 +165,16 @@ type Replica = VolumeView['replicas'][number];
  * Returns a line about a geo-replication session: the state, the delay, and the last comparison of some files. The findings follow with
  * their remedies.
  */
-export function renderReplica({ target, state, isFirstCopy, behindSince, check, findings }: Replica): string {
+export function renderReplica({
+  target,
+  standing,
+  isFirstCopy,
+  behindSince,
+  check,
+  findings,
+}: Replica): string {
   const delay = isFirstCopy ? 'the first copy is not finished' : describeDelay(behindSince);
-  const line = [`geo-replication to ${target}: ${replicaWords[state]}`, delay, describeCheck(check)];
+  const line = [`geo-replication to ${target}: ${standing.word}`, delay, describeCheck(check)];
   const problems = (findings ?? []).map(
     ({ sentence, since, ...remedy }) =>
       `  since ${atTime(since)}: ${printable(sentence)}\n${renderRemedy(remedy)}`,

@@ -1,5 +1,6 @@
 // Which volumes are declared, and the messages for volumes and servers that do not exist.
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
+import { atTime } from '../../../shared/lib/time.ts';
 import { ownerOfAlias } from '../../../shared/model/declared/declared-cluster.ts';
 import { describeAlias } from '../../../shared/model/names.ts';
 import type { Cluster } from './cluster.ts';
@@ -21,11 +22,15 @@ export function noSuchVolume({ servers, volumes }: Cluster, name: string): strin
 
 /** Why there is no server called `name`, with the name to use instead. */
 export function noSuchServer(
-  { cluster, state }: { readonly cluster: Cluster; readonly state: Pick<State, 'declaration'> },
+  { cluster, state }: { readonly cluster: Cluster; readonly state: Pick<State, 'declaration' | 'plans'> },
   name: string,
 ): string {
   const owner = ownerOfAlias(state.declaration?.cluster, name);
   if (owner !== undefined) return describeAlias(name, owner);
+  const retiredAt = [...state.plans.values()].findLast(
+    ({ plan: { goal }, status }) => status === 'done' && goal.kind === 'retire' && goal.server === name,
+  )?.endedAt;
+  if (retiredAt != null) return `${name} was retired at ${atTime(retiredAt)}`;
   const names = cluster.servers.map((server) => server.name);
   // The same host, with or without its domain.
   const host = name.split('.', 1)[0];

@@ -97,8 +97,15 @@ function compareVolumes(
   const real = new Map<string, ClusterVolume>(existing.map((each) => [each.volume.name, each]));
   const keyed = (volumes: readonly DeclaredVolume[]) => new Map(volumes.map((each) => [each.name, each]));
   return compareByKey(keyed(before), keyed(after), {
-    added: ({ name, type }) =>
-      added(name, `the ${real.has(name) ? 'existing volume' : 'volume'} ${name} (${type}) is declared`),
+    added(now) {
+      const { name, type } = now;
+      const found = real.get(name);
+      const notes = found ? notesOnBricks({ name, type, tags: now.tags, options: {} }, now, found) : [];
+      return added(
+        name,
+        [`the ${found ? 'existing volume' : 'volume'} ${name} (${type}) is declared`, ...notes].join(', '),
+      );
+    },
     kept: (old, now) => changed(now.name, `the volume ${now.name}`, partsOf(old, now, real.get(now.name))),
     removed: ({ name }) =>
       removed(name, `the volume ${name} is no longer declared; the volume itself is not changed`),
@@ -138,7 +145,7 @@ function notesOnBricks(
   { subvolumes }: ClusterVolume,
 ): string[] {
   const asksForLess =
-    (after.subvolumes ?? Number.NaN) < Math.min(before.subvolumes ?? 0, subvolumes.length) ||
+    (after.subvolumes ?? Number.NaN) < Math.min(before.subvolumes ?? Infinity, subvolumes.length) ||
     (sizeOf(after) ?? Number.NaN) < (sizeOf(before) ?? 0);
   if (asksForLess) return [`but it keeps its bricks (to remove some: mortar volume shrink ${after.name})`];
   return before.tags.join() === after.tags.join() ? [] : ['but its bricks stay where they are'];

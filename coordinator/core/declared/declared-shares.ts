@@ -131,7 +131,7 @@ export function withShares(cluster: DeclaredCluster, shares: readonly Share[]): 
     shares: shares.map(({ keys, size, exportId, rootSquash, owner, ...share }) => ({
       ...share,
       size: formatExactBytes(size),
-      root_squash: rootSquash,
+      ...((share.nfs || !rootSquash) && { root_squash: rootSquash }),
       ...(owner !== undefined && { owner }),
       s3: keys !== undefined,
       ...(exportId !== undefined && { export_id: exportId }),

@@ -46,7 +46,7 @@ export interface SlotSet {
  *    is. Another type of filesystem counts as fuller.
  * 3. Few copysets: servers that already share a subvolume are preferred if none of their zones, servers and filesystems would be more than
  *    2 percentage points fuller than in the set from rule 2.
- * 4. Among filesystems of a server with a fill within that tolerance: the size closest to the volume's own bricks.
+ * 4. Among filesystems of a server with a fill within that tolerance: the size closest to the volume's own bricks, then an empty one.
  * 5. The exact fill, then the name: server, then path. The result is never random.
  */
 export function chooseSet(choice: Choice): SlotSet | null {
@@ -185,7 +185,11 @@ function pickOn(choice: Choice, server: TreeNode, mostBytes = Number.POSITIVE_IN
   const [best] = picks
     .filter((pick) => fill(pick) <= least + tolerance)
     .sort(
-      (a, b) => apart(a) - apart(b) || fill(a) - fill(b) || compareText(a.slot.slot.path, b.slot.slot.path),
+      (a, b) =>
+        apart(a) - apart(b) ||
+        Number(isEmpty(b.leaf)) - Number(isEmpty(a.leaf)) ||
+        fill(a) - fill(b) ||
+        compareText(a.slot.slot.path, b.slot.slot.path),
     );
   return best ?? null;
 }

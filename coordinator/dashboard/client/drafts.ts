@@ -1,6 +1,6 @@
 // The drafts of all forms. They live outside the components, so no redraw, reconnection or link touches them. Without their secrets, they also
 // outlast a reload of the tab.
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { createRedraws } from './redraws.ts';
 
 export type Texts<Name extends string = string> = Readonly<Record<Name, string>>;
 
@@ -18,7 +18,7 @@ export interface Draft {
 
 const storageKey = 'mortar-drafts';
 const drafts = new Map<string, Draft>(JSON.parse(sessionStorage.getItem(storageKey) ?? '[]'));
-const redraws = new Set<(key: string) => void>();
+const redraws = createRedraws();
 
 addEventListener('pagehide', () => {
   const kept = [...drafts].map(([key, draft]) => {
@@ -38,7 +38,7 @@ export function draftAt(key: string): Draft | undefined {
 export function setDraft(key: string, draft: Draft | undefined): void {
   if (draft === undefined) drafts.delete(key);
   else drafts.set(key, draft);
-  for (const redraw of redraws) redraw(key);
+  redraws.redraw(key);
 }
 
 export function forgetDrafts(): void {
@@ -47,12 +47,7 @@ export function forgetDrafts(): void {
 
 /** Returns the draft, and redraws the component when it changes. */
 export function useDraft(key: string): Draft | undefined {
-  const [, redraw] = useState({});
-  useLayoutEffect(() => {
-    const follow = (changed: string) => changed === key && redraw({});
-    redraws.add(follow);
-    return () => void redraws.delete(follow);
-  }, [key]);
+  redraws.use(key);
   return drafts.get(key);
 }
 

@@ -13,6 +13,8 @@ export interface Problems {
   readonly at: Readonly<Record<string, string>>;
   /** Those that concern no single field. */
   readonly rest: readonly string[];
+  /** Whether they stay until the next edit or request. */
+  readonly isFinal?: boolean;
 }
 
 export const noProblems: Problems = { at: {}, rest: [] };
@@ -71,10 +73,12 @@ function splitAtKeys(sentence: string, fields: Fields): string[] {
 function fieldQuotedIn(sentence: string, fields: Fields, typed: Typed): string | undefined {
   const spaced = ` ${sentence.replace(/[,;:.)]+(?= |$)|"/g, ' ')} `;
   const isRepeated = (entry: string): boolean => entry !== '' && spaced.includes(` ${entry} `);
-  const [name, ...others] = Object.keys(fields).filter(
+  const quoted = Object.keys(fields).filter(
     (each) =>
       fields[each]?.choices === undefined &&
       typed[each]?.split(',').some((entry) => isRepeated(entry.trim())),
   );
+  // A sentence about another field also names its object.
+  const [name, ...others] = quoted.length > 1 ? quoted.filter((each) => each !== 'name') : quoted;
   return others.length === 0 ? name : undefined;
 }

@@ -1,5 +1,5 @@
 // The coordinator's time. All times in responses use its clock, and the browser's clock may be wrong.
-import { useEffect, useState } from 'preact/hooks';
+import { createRedraws } from './redraws.ts';
 
 let aheadMs = 0;
 
@@ -13,24 +13,12 @@ export function coordinatorNow(): number {
   return Date.now() + aheadMs;
 }
 
-const redraws = new Set<() => void>();
-let timer: ReturnType<typeof setInterval> | undefined;
+const seconds = createRedraws();
+let _timer: ReturnType<typeof setInterval> | undefined;
 
 /** Returns the same, and redraws the component every second. All components share one timer, because a list may have hundreds. */
 export function useNow(): number {
-  const [, redraw] = useState(0);
-  useEffect(() => {
-    const again = () => redraw((count) => count + 1);
-    if (redraws.size === 0) timer = setInterval(redrawAll, 1_000);
-    redraws.add(again);
-    return () => {
-      redraws.delete(again);
-      if (redraws.size === 0) clearInterval(timer);
-    };
-  }, []);
+  _timer ??= setInterval(() => seconds.redraw(), 1_000);
+  seconds.use();
   return coordinatorNow();
-}
-
-function redrawAll(): void {
-  for (const redraw of redraws) redraw();
 }

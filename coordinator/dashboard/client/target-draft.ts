@@ -11,26 +11,6 @@ type Email = NonNullable<ShownTarget['email']>;
 const formatOfKind = { chat: 'text', webhook: 'data', teams: 'teams', discord: 'discord' } as const;
 const kindOfFormat = { text: 'chat', data: 'webhook', teams: 'teams', discord: 'discord' } as const;
 
-export interface TargetDraft {
-  readonly kind: keyof typeof formatOfKind | 'email';
-  readonly severity: Severity;
-  /** Separated by commas. */
-  readonly events: string;
-  /** Codes of findings, separated by commas. Empty for all. */
-  readonly codes: string;
-  /** Secrets are empty unless the user enters a new one. */
-  readonly url: string;
-  readonly secret: string;
-  readonly password: string;
-  readonly host: string;
-  readonly port: string;
-  readonly tls: Email['tls'];
-  readonly user: string;
-  readonly from: string;
-  /** Addresses, separated by commas. */
-  readonly to: string;
-}
-
 export const eventLabels: Readonly<Record<NewsEvent, string>> = {
   finding: 'new findings',
   'finding-over': 'resolved findings',
@@ -39,48 +19,23 @@ export const eventLabels: Readonly<Record<NewsEvent, string>> = {
   'plan-failed': 'failed plans',
 };
 
-export const emptyDraft: TargetDraft = {
-  kind: 'chat',
-  severity: 'warning',
+/** Lists have commas. Secrets are empty unless the user enters a new one. */
+export const emptyDraft = {
+  kind: 'chat' as keyof typeof formatOfKind | 'email',
+  severity: 'warning' as Severity,
   events: Object.keys(eventLabels).join(),
-  codes: '',
-  url: '',
-  secret: '',
-  password: '',
-  host: '',
-  port: '',
-  tls: 'starttls',
-  user: '',
-  from: '',
-  to: '',
+  tls: 'starttls' as Email['tls'],
+  ...{ codes: '', url: '', secret: '', password: '', host: '', port: '', user: '', from: '', to: '' },
 };
+export type TargetDraft = Readonly<typeof emptyDraft>;
 
 export function draftOf({ webhook, email }: ShownTarget): TargetDraft {
-  if (webhook !== undefined) {
-    const { severity, events, codes = [], format } = webhook;
-    return {
-      ...emptyDraft,
-      severity,
-      events: events.join(),
-      codes: codes.join(', '),
-      kind: kindOfFormat[format],
-    };
-  }
-  if (email === undefined) return emptyDraft;
-  const { severity, events, codes = [], host, port, tls, user = '', from, to } = email;
-  return {
-    ...emptyDraft,
-    kind: 'email',
-    severity,
-    events: events.join(),
-    host,
-    tls,
-    user,
-    from,
-    port: port === undefined ? '' : String(port),
-    to: to.join(', '),
-    codes: codes.join(', '),
-  };
+  const { severity, events, codes = [] } = webhook ?? email ?? {};
+  if (severity === undefined) return emptyDraft;
+  const draft = { ...emptyDraft, severity, events: String(events), codes: codes.join(', ') };
+  if (email === undefined) return { ...draft, kind: kindOfFormat[webhook?.format ?? 'text'] };
+  const { host, port = '', tls, user = '', from, to } = email;
+  return { ...draft, kind: 'email', host, tls, user, from, port: String(port), to: to.join(', ') };
 }
 
 /** Returns the request body. Empty texts are left out: then secrets stay as they are, and other settings get their defaults. */

@@ -5,6 +5,7 @@ import { Refusal, read } from './client.ts';
 import { ChangesContext } from './follow-changes.ts';
 import { coordinatorNow } from './now.ts';
 import type { Question } from './questions.ts';
+import { createRedraws } from './redraws.ts';
 
 export interface Answer<T> {
   /** The newest data. Null before the first response. It remains if a later request fails, except with a 404. */
@@ -29,13 +30,13 @@ const mostRemembered = 100;
 
 /** The answers on the screen, by the function that requests each again. */
 const shown = new Map<() => Promise<void>, Answer<unknown>>();
-const failureListeners = new Set<() => void>();
+const failures = createRedraws();
 
 function note(askNow: () => Promise<void>, answer: Answer<unknown> | null): void {
   const hadFailed = shown.get(askNow)?.refusal;
   if (answer === null) shown.delete(askNow);
   else shown.set(askNow, answer);
-  if (hadFailed || answer?.refusal) for (const listener of failureListeners) listener();
+  if (hadFailed || answer?.refusal) failures.redraw();
 }
 
 /** Requests again all data on the screen that has a version. Resolves when it is drawn. */
@@ -46,12 +47,7 @@ export async function renewVersions(): Promise<void> {
 
 /** An answer on the screen that is out of date or missing, because its newest request has failed. Null if there is none. */
 export function useFailedAnswer(): Answer<unknown> | null {
-  const [, redraw] = useState({});
-  useEffect(() => {
-    const listener = () => redraw({});
-    failureListeners.add(listener);
-    return () => void failureListeners.delete(listener);
-  }, []);
+  failures.use();
   return shown.values().find(({ value, refusal }) => (value === null ? mayPass(refusal) : refusal)) ?? null;
 }
 

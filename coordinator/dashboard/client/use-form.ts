@@ -46,8 +46,8 @@ export interface Form<Name extends string = string> {
   discard(): void;
   /** Ends the draft after its request, but keeps what was typed since. */
   finish(): Promise<void>;
-  /** Shows why the draft is refused. */
-  refuse(sentences: readonly string[]): void;
+  /** Shows why the draft is refused. The result of a preview does not replace that of a request, which knows more. */
+  refuse(sentences: readonly string[], isPreview?: boolean): void;
   /** Shows the required fields that are empty. Returns whether there are none. */
   check(): boolean;
 }
@@ -128,9 +128,10 @@ export function useForm<Name extends string>(
       if (later.length === 0 || draft?.isOpened) return discard();
       setDraft(key, { ...newest.current, edits: Object.fromEntries(later) });
     },
-    refuse(sentences) {
+    refuse(sentences, isPreview = false) {
       const shown = Object.entries<Field>(fields).filter(([, { isHidden }]) => !isHidden);
-      setProblems(placeProblems(sentences, Object.fromEntries(shown), edits));
+      const placed = { ...placeProblems(sentences, Object.fromEntries(shown), edits), isFinal: !isPreview };
+      setProblems((before) => (isPreview && before.isFinal ? before : placed));
     },
     check() {
       const missing = names.filter((name) => fields[name].isRequired && values[name].trim() === '');

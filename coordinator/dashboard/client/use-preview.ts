@@ -17,7 +17,7 @@ export function usePreview<T>(form: Form, request: string | null, look: () => Pr
     const ask = async (): Promise<void> => {
       const preview = await look().catch(asRefusal);
       if (!isCurrent) return;
-      form.refuse(preview instanceof Refusal ? [preview.message] : []);
+      form.refuse(preview instanceof Refusal ? [preview.message] : [], true);
       if (!(preview instanceof Refusal)) setLast({ request, preview });
       else if (mayPass(preview)) timer = setTimeout(ask, retryMs);
     };

@@ -28,8 +28,7 @@ export function FreezeButton() {
       </Action>
       <CloseButton form={form} />
       <p class="fine">
-        Until you resume changes, Mortar starts no plan and no step. A rebalance or heal that GlusterFS has
-        started continues.
+        Until you resume changes, Mortar starts no plan and no step. Moves of files stop, and heals continue.
       </p>
     </FormFields>
   );

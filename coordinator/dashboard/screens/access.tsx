@@ -18,7 +18,7 @@ export function AccessScreen() {
       <Section title="Join tokens">
         <NewJoinToken />
         <Answered to={useAnswer(questions.joinTokens())}>
-          {({ items }) => (items.length === 0 ? null : <JoinTokens tokens={items} />)}
+          {({ items }) => <JoinTokens tokens={items} />}
         </Answered>
       </Section>
       <Section title="API tokens">
@@ -38,20 +38,14 @@ function JoinTokens({ tokens }: { tokens: readonly JoinTokenView[] }) {
       fields={joinTokenFields}
       looks={{ id: false }}
       onPhone={['uses-left', 'expires']}
-      columns={[
-        {
-          title: 'Action',
-          isNumber: true,
-          cell: ({ id }) => (
-            <DeleteAction
-              label="Revoke"
-              path={`/v1/join-tokens/${id}`}
-              needs="admin"
-              question="Revoke this join token?"
-            />
-          ),
-        },
-      ]}
+      action={({ id }) => (
+        <DeleteAction
+          label="Revoke"
+          path={`/v1/join-tokens/${id}`}
+          needs="admin"
+          question="Revoke this join token?"
+        />
+      )}
     />
   );
 }
@@ -66,20 +60,14 @@ function Tokens({ tokens }: { tokens: readonly ListedToken[] }) {
       fields={tokenFields}
       looks={{ id: false }}
       onPhone={['role']}
-      columns={[
-        {
-          title: 'Action',
-          isNumber: true,
-          cell: ({ id, name }) => (
-            <DeleteAction
-              label="Revoke"
-              path={`/v1/tokens/${id}`}
-              needs="admin"
-              question={`Revoke ${name}? Programs that use it lose access.`}
-            />
-          ),
-        },
-      ]}
+      action={({ id, name }) => (
+        <DeleteAction
+          label="Revoke"
+          path={`/v1/tokens/${id}`}
+          needs="admin"
+          question={`Revoke ${name}? Programs that use it lose access.`}
+        />
+      )}
     />
   );
 }

@@ -40,7 +40,6 @@ function AuditTable({ entries }: { entries: readonly AuditEntry[] }) {
     <Table
       caption="Requested changes"
       items={entries}
-      keyOf={({ at, who, method, path }) => `${at} ${who} ${method} ${path}`}
       fields={auditFields}
       looks={{
         when: { cell: ({ at }) => <Moment at={at} /> },

@@ -80,7 +80,6 @@ function Differences() {
             nothing="The cluster matches its declaration."
             caption="Differences from the declaration"
             items={differences}
-            keyOf={({ subject, sentence }) => `${subject} ${sentence}`}
             atOnce={25}
             columns={[
               { title: 'Subject', cell: ({ subject }) => subject },
@@ -119,7 +118,6 @@ function HostTable({ items }: { items: readonly ConfigurationSummary[] }) {
     <Table
       caption="Hosts and their configuration"
       items={items}
-      keyOf={({ server }) => server}
       columns={[
         { title: 'Host', cell: ({ server }) => <a href={linkTo('configuration', server)}>{server}</a> },
         { title: 'Status', cell: ({ standing }) => <State of={standing} isExplained /> },

@@ -6,7 +6,7 @@ import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { Answered } from '../components/elements/answered.tsx';
-import { Section, Title } from '../components/elements/headings.tsx';
+import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { Ago } from '../components/elements/quantities.tsx';
 import { Table } from '../components/elements/table.tsx';
@@ -56,15 +56,7 @@ export function FindingsScreen() {
           ))
         }
       </Listing>
-      <Answered to={useAnswer(questions.mutes())}>
-        {({ items }) =>
-          items.length > 0 && (
-            <Section title="Muted">
-              <MuteTable mutes={items} />
-            </Section>
-          )
-        }
-      </Answered>
+      <Answered to={useAnswer(questions.mutes())}>{({ items }) => <MuteTable mutes={items} />}</Answered>
     </>
   );
 }
@@ -73,24 +65,19 @@ function MuteTable({ mutes }: { mutes: readonly Mute[] }) {
   return (
     <Table
       caption="Muted findings"
+      isSection
       items={mutes}
       keyOf={({ code, subject }) => `${code} ${subject}`}
       fields={muteFields}
       onPhone={['subject', 'expires']}
-      columns={[
-        {
-          title: 'Action',
-          isNumber: true,
-          cell: ({ code, subject }) => (
-            <Action
-              method="DELETE"
-              path={`/v1/findings/${code}/mute?${new URLSearchParams(subject === null ? {} : { subject })}`}
-            >
-              Unmute
-            </Action>
-          ),
-        },
-      ]}
+      action={({ code, subject }) => (
+        <Action
+          method="DELETE"
+          path={`/v1/findings/${code}/mute?${new URLSearchParams(subject === null ? {} : { subject })}`}
+        >
+          Unmute
+        </Action>
+      )}
     />
   );
 }

@@ -109,7 +109,6 @@ function FailedTable({ observers, at }: { observers: readonly ObserverView[]; at
     <Table
       caption="Failed connections"
       items={failuresIn(observers)}
-      keyOf={({ to, reading }) => `${to} ${reachOf(reading).words}`}
       atOnce={25}
       columns={[
         { title: 'To', cell: ({ to }) => <a href={linkTo('servers', to)}>{to}</a> },

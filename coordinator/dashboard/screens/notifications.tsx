@@ -55,30 +55,25 @@ function Targets({ targets, onEdit }: Props) {
       fields={targetFields}
       looks={{ 'failing-since': false, error: false }}
       isExplained
-      columns={[
-        {
-          title: 'Action',
-          cell: ({ name, isEditable }) => (
-            <span class="action">
-              <Test name={name} />
-              {isEditable && onEdit !== null && (
-                <>
-                  <button type="button" onClick={() => onEdit(name)}>
-                    Change
-                  </button>
-                  <DeleteAction
-                    label="Remove"
-                    path={`/v1/notifications/${name}`}
-                    needs="admin"
-                    question={`Remove ${name}?`}
-                  />
-                </>
-              )}
-              {!isEditable && <small>set in coordinator.toml</small>}
-            </span>
-          ),
-        },
-      ]}
+      action={({ name, isEditable }) => (
+        <span class="action">
+          <Test name={name} />
+          {isEditable && onEdit !== null && (
+            <>
+              <button type="button" onClick={() => onEdit(name)}>
+                Change
+              </button>
+              <DeleteAction
+                label="Remove"
+                path={`/v1/notifications/${name}`}
+                needs="admin"
+                question={`Remove ${name}?`}
+              />
+            </>
+          )}
+          {!isEditable && <small>set in coordinator.toml</small>}
+        </span>
+      )}
     />
   );
 }

@@ -12,6 +12,7 @@ import { Coordinators } from '../components/cluster/coordinators.tsx';
 import { Answered } from '../components/elements/answered.tsx';
 import { Section } from '../components/elements/headings.tsx';
 import { Since } from '../components/elements/quantities.tsx';
+import { Linked } from '../components/elements/text.tsx';
 import { ProblemList } from '../components/findings/problem-list.tsx';
 import { JournalLines } from '../components/plans/journal-lines.tsx';
 import { WorkList } from '../components/plans/work-list.tsx';
@@ -107,7 +108,9 @@ function Status({ health: { standing, counts, maintenance } }: { health: HealthV
           </span>
         )}
         {notes.map((note) => (
-          <span key={note}>{note === 'maintenance' ? `Maintenance: ${maintenance?.sentence}` : note}</span>
+          <span key={note}>
+            {note === 'maintenance' ? <Linked text={`Maintenance: ${maintenance?.sentence}`} /> : note}
+          </span>
         ))}
         {maintenance?.reason != null && <span class="long">Reason: {maintenance.reason}</span>}
         {counts.plans.proposed > 0 && <span>{counted(counts.plans.proposed, 'plan')} pending approval</span>}

@@ -91,11 +91,11 @@ type Step = PlanView['steps'][number];
 function StepLines({ steps }: Pick<PlanView, 'steps'>) {
   return (
     <ol class="steps">
-      {steps.map(({ index, description, progress, standing: { word, severity } }) => (
+      {steps.map(({ index, description, progress, standing: { word, severity, reason } }) => (
         <li key={index} class={severity}>
           <span>
             {description}
-            {progress.message !== null && severity !== 'good' && <small> {progress.message}</small>}
+            {reason !== null && severity !== 'good' && <small> {reason}</small>}
           </span>
           <span class="when">
             {progress.status !== 'waiting' && word} {severity !== 'quiet' && <When progress={progress} />}

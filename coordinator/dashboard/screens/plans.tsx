@@ -18,7 +18,11 @@ export function PlansScreen() {
   return (
     <>
       <Title text="Plans">
-        <ChoiceFilter name="status" label="Status" choices={planWords} />
+        <ChoiceFilter
+          name="status"
+          label="Status"
+          choices={{ ...planWords, waiting: 'waiting', pausing: 'pausing' }}
+        />
       </Title>
       <Listing
         key={status}
@@ -44,7 +48,7 @@ function NoPlans() {
 
 function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
   return (
-    <Table<ListedPlan>
+    <Table
       caption="Plans, newest first"
       items={plans}
       keyOf={({ id }) => id}

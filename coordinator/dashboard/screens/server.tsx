@@ -25,6 +25,7 @@ import { IfVolumesKnown } from '../components/volumes/volume-table.tsx';
 
 export function ServerScreen({ name }: { name: string }) {
   const findings = useAnswer(questions.findings({ server: name })).value?.items ?? [];
+  const mounts = useAnswer(questions.mounts({ server: name })).value?.items ?? [];
   return (
     <Answered to={useAnswer(questions.server(name))}>
       {(server, at) => (
@@ -55,9 +56,22 @@ export function ServerScreen({ name }: { name: string }) {
           ))}
           {server.role === 'server' && <Holdings server={server} />}
           {server.role === 'server' && <ServerChanges server={server} />}
-          <Mounts name={name} />
+          <Table
+            caption="Mounted volumes"
+            isSection
+            items={mounts}
+            fields={mountFields}
+            looks={{ host: false }}
+            onPhone={['volume', 'reason']}
+          />
           <Performance of={{ server: name }} />
-          <CollectionErrors sections={server.sections} />
+          <Table
+            caption="Data collection errors"
+            isSection
+            items={server.sections.filter(({ problem }) => problem !== null)}
+            fields={sectionFields}
+            onPhone={['collected', 'error']}
+          />
         </>
       )}
     </Answered>
@@ -106,17 +120,13 @@ function Holdings({ server }: { server: ServerView }) {
       <Section title="Disks">
         <DiskList key={name} server={name} />
       </Section>
-      {server.thinPools && (
-        <Section title="Thin pools">
-          <Table
-            caption="Thin pools with their usage"
-            items={server.thinPools}
-            keyOf={({ name }) => name}
-            fields={thinPoolFields}
-            onPhone={['free', 'metadata-free']}
-          />
-        </Section>
-      )}
+      <Table
+        caption="Thin pools"
+        isSection
+        items={server.thinPools ?? []}
+        fields={thinPoolFields}
+        onPhone={['free', 'metadata-free']}
+      />
       <Section title="Bricks">
         <Listing
           question={questions.bricks}
@@ -142,45 +152,10 @@ function BrickTable({ bricks }: { bricks: readonly BrickView[] }) {
     <Table
       caption="Bricks"
       items={bricks}
-      keyOf={({ volume, path }) => `${volume} ${path}`}
       atOnce={25}
       fields={brickFields}
       looks={{ brick: { cell: ({ path }) => <Path of={path} /> }, subvolume: false, 'heals-1-min': false }}
       onPhone={['brick', 'heals']}
     />
-  );
-}
-
-function Mounts({ name }: { name: string }) {
-  const mounts = useAnswer(questions.mounts({ server: name })).value?.items ?? [];
-  if (mounts.length === 0) return null;
-  return (
-    <Section title="Mounted volumes">
-      <Table
-        caption="Mounted volumes"
-        items={mounts}
-        keyOf={({ at }) => at}
-        fields={mountFields}
-        looks={{ host: false }}
-        onPhone={['volume', 'reason']}
-      />
-    </Section>
-  );
-}
-
-/** Data that the agent failed to collect, with the time of the last success. */
-function CollectionErrors({ sections }: Pick<ServerView, 'sections'>) {
-  const failed = sections.filter(({ problem }) => problem !== null);
-  if (failed.length === 0) return null;
-  return (
-    <Section title="Data collection errors">
-      <Table
-        caption="Data collection errors"
-        items={failed}
-        keyOf={({ name }) => name}
-        fields={sectionFields}
-        onPhone={['collected', 'error']}
-      />
-    </Section>
   );
 }

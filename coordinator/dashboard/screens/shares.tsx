@@ -1,5 +1,3 @@
-// All shares with their usage, and the form that creates one.
-import type { ShareView } from '../../api/views/share-view.ts';
 import { shareFields } from '../../columns/shares.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';
@@ -22,21 +20,16 @@ export function SharesScreen() {
         file={['shares', shareFields]}
         nothing="No shares. A share is a directory with its own size limit and list of clients."
       >
-        {(shares) => <Shares shares={shares} />}
+        {(shares) => (
+          <Table
+            caption="Shares with their usage"
+            items={shares}
+            fields={shareFields}
+            looks={{ share: { cell: ({ name }) => <a href={linkTo('shares', name)}>{name}</a> } }}
+            onPhone={['used', 'size']}
+          />
+        )}
       </Listing>
     </>
-  );
-}
-
-function Shares({ shares }: { shares: readonly ShareView[] }) {
-  return (
-    <Table<ShareView>
-      caption="Shares with their usage"
-      items={shares}
-      keyOf={({ name }) => name}
-      fields={shareFields}
-      looks={{ share: { cell: ({ name }) => <a href={linkTo('shares', name)}>{name}</a> } }}
-      onPhone={['used', 'size']}
-    />
   );
 }

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { counted } from '../../../shared/lib/counted.ts';
 import { furtherReasons } from '../../../shared/model/volume/volume-words.ts';
 import type { VolumeView } from '../../api/views/volume-view.ts';
+import { quotaFields } from '../../columns/volumes.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
@@ -11,12 +12,12 @@ import { linkToTab, tabIn, type VolumeTab, volumeTabNames, volumeTabs } from '..
 import { Answered } from '../components/elements/answered.tsx';
 import { State } from '../components/elements/badge.tsx';
 import { Section, Title } from '../components/elements/headings.tsx';
+import { Table } from '../components/elements/table.tsx';
 import { Reasons, Sentence } from '../components/elements/text.tsx';
 import { Performance } from '../components/load/performance.tsx';
 import { Candidates } from '../components/plans/candidates.tsx';
 import { PlanActions } from '../components/plans/plan-actions.tsx';
 import { JobFacts } from '../components/plans/progress.tsx';
-import { DirectoryQuotas } from '../components/shares/directory-quotas.tsx';
 import { Usage } from '../components/space/usage.tsx';
 import { UseChart } from '../components/space/use-chart.tsx';
 import { VolumeSpace } from '../components/space/volume-space.tsx';
@@ -56,7 +57,13 @@ const contents: Readonly<Record<VolumeTab, (volume: VolumeView) => ComponentChil
   capacity: (volume) => (
     <>
       <Decision volume={volume} />
-      <DirectoryQuotas quotas={volume.directoryQuotas} />
+      <Table
+        caption="Quotas of directories"
+        isSection
+        items={volume.directoryQuotas}
+        fields={quotaFields}
+        onPhone={['used', 'quota']}
+      />
       <Usage volume={volume.name} />
     </>
   ),

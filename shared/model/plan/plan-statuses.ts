@@ -11,6 +11,9 @@ export const planStatuses = [
   'cancelled',
 ] as const;
 
+/** The words of running and paused plans that do not do that yet. */
+export const finerStatuses = ['waiting', 'pausing'] as const;
+
 /** As people read them, in the command and on the dashboard. */
 export const planWords: Readonly<Record<(typeof planStatuses)[number], string>> = {
   proposed: 'pending approval',

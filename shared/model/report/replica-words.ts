@@ -2,17 +2,6 @@
 import { counted } from '../../lib/counted.ts';
 import type { ReplicaCheck } from './replication.ts';
 
-/** By the state of a session. */
-export const replicaWords = {
-  active: 'copying',
-  unknown: 'unknown',
-  starting: 'starting',
-  paused: 'paused',
-  stopped: 'stopped',
-  faulty: 'faulty',
-  missing: 'not set up on all servers',
-} as const;
-
 /** Describes the last comparison of some files with their copies. */
 export function describeCheck(check: ReplicaCheck | null): string {
   if (check === null) return 'not compared yet';

@@ -1,5 +1,6 @@
 // Each object has one state, which is green only with evidence, and which the command prints as the page gets it.
 import { expect, test } from 'vitest';
+import { stepStanding } from '../../../coordinator/api/views/plan-standing.ts';
 import type { Standing } from '../../../coordinator/api/views/standing.ts';
 import { labelOf } from '../../../coordinator/columns/field.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
@@ -94,10 +95,11 @@ test('a maintenance is shown with its reason, also in the journal', async () => 
 
 test('a server outside the pool says so', async () => {
   const pools = [['gluster1', 'gluster2', 'gluster3'], ['gluster4']];
-  const { shown, agree } = await serve(
+  const { shown, get, agree } = await serve(
     buildState({ servers: alikeServers(4, { b1: {} }), volumes: {}, pools }),
   );
   expect(await shown('servers/gluster4')).toBe('quiet: online (not in the pool)');
+  expect((await get('capacity')).emptySlots.total).toBe(3);
   await agree();
 });
 
@@ -147,6 +149,30 @@ test('an approval names the gate that holds it, and no wait that cannot come', a
   expect(await get(`plans/${proposed.id}`)).toMatchObject({
     obstacle: expect.stringContaining('gluster2'),
     caveats: [],
+  });
+});
+
+test('the preview of a policy refuses the servers that saving it would', async () => {
+  const { api } = await serve(clusterWith());
+  const payload = { volume: 'films', settings: { 'placement.excludeServers': 'glustr9' } };
+  const headers = { prefer: 'handling=strict' };
+  const response = await api.inject({ method: 'POST', url: '/v1/policy-preview', payload, headers });
+  expect([response.statusCode, response.json().detail]).toEqual([400, expect.stringContaining('glustr9')]);
+});
+
+test('plans are found by the word that they show, and a step of an ended plan is not in progress', async () => {
+  const { get, post } = await serve(clusterWith());
+  const { proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
+  await post(`plans/${proposed.id}/approve`, { hash: proposed.hash });
+  const { standing, steps } = await get(`plans/${proposed.id}`);
+  for (const word of ['running', 'waiting', 'pausing'])
+    expect((await get(`plans?status=${word}`)).items).toHaveLength(
+      Number(['running', standing.word].includes(word)),
+    );
+  const progress = { ...steps[0].progress, status: 'ordered', message: 'moved 7 files so far' };
+  expect(stepStanding(progress, { endedAt: morning } as never)).toMatchObject({
+    word: 'interrupted',
+    reason: 'last report: moved 7 files',
   });
 });
 

@@ -10,7 +10,11 @@ import { MortarError } from '../../../shared/lib/errors.ts';
 import { dayMs, hourMs, minuteMs } from '../../../shared/lib/time.ts';
 import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { type Notification, newsEvents } from '../../../shared/model/findings/notification.ts';
+import type { PlanId } from '../../../shared/model/names.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
+import { recordOf } from '../../support/plans/plan-in-flight.ts';
+import { removalApproved } from '../../support/plans/removal-in-flight.ts';
 import { type LogRecord, recordLog } from '../../support/runtime/log-recorder.ts';
 import { createManualClock, type ManualClock } from '../../support/runtime/manual-clock.ts';
 import { inNewStateDirectory } from '../store/samples.ts';
@@ -46,6 +50,7 @@ interface World {
   readonly log: LogRecord[];
   /** What is found now. */
   findings: Finding[];
+  plans: PlanRecord[];
   /** Starts a coordinator's part that tells, over the same state directory. */
   start(...receivers: Receiver[]): ReturnType<typeof createNotifier> & { end(): Promise<void> };
 }
@@ -55,12 +60,12 @@ async function inWorld(play: (world: World) => Promise<void>): Promise<void> {
     const clock = createManualClock();
     const { log, records } = recordLog();
     const world: World = {
-      ...{ clock, log: records, findings: [] },
+      ...{ clock, log: records, findings: [], plans: [] },
       start(...receivers) {
         const store = openStore({ directory, log });
         const look = () => ({
           findings: listFindings(world.findings, new Map(), [], 0),
-          plans: [],
+          plans: world.plans,
           silent: [],
         });
         const notifying = createNotifier({ store, clock, log, look });
@@ -92,6 +97,32 @@ test('what comes within seconds is told together, and never again, neither by th
     await world.clock.advance(hourMs);
     await second.end();
     expect(sentences(chat)).toEqual(['a brick is down, vol1 is full']);
+  });
+});
+
+test('the first target gets open findings, but no plan that has completed before it', async () => {
+  await inWorld(async (world) => {
+    const chat = createReceiver('chat');
+    const notifying = world.start();
+    const done = (id: string): PlanRecord => {
+      const record = recordOf(removalApproved());
+      return {
+        ...record,
+        plan: { ...record.plan, id: id as PlanId },
+        status: 'done',
+        endedAt: world.clock.now(),
+      };
+    };
+    [world.findings, world.plans] = [[full], [done('earlier')]];
+    await world.clock.advance(60_000);
+    notifying.setTargets([{ ...chat.target, wanted: { severity: 'info', events: newsEvents } }]);
+    world.plans = [...world.plans, done('later')];
+    await world.clock.advance(60_000);
+    await notifying.end();
+    expect(chat.taken.flatMap(({ news }) => news.map(({ subject }) => subject)).sort()).toEqual([
+      'later',
+      full.subject,
+    ]);
   });
 });
 

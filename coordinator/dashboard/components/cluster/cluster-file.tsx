@@ -25,6 +25,8 @@ interface Shown {
 
 const fields = {
   text: { label: 'cluster.toml', kind: 'file', placeholder: 'Paste a cluster.toml here' },
+  loaded: { label: 'The file as it was loaded', isHidden: true },
+  earlier: { label: 'The edited text that it has replaced', isHidden: true },
 } as const;
 
 export function ClusterFile() {
@@ -32,13 +34,15 @@ export function ClusterFile() {
   const { isBusy, attempt } = useAttempt();
   const [shown, setShown] = useState<Shown | null>(null);
   const [result, setResult] = useState<{ text: string; sentence: string } | null>(null);
-  const { text } = form.values;
+  const { text, loaded, earlier } = form.values;
 
   async function load(read: () => Promise<string>): Promise<void> {
     try {
-      const loaded = await read();
+      const file = await read();
       form.discard();
-      form.set('text', loaded);
+      form.set('text', file);
+      form.set('loaded', file);
+      form.set('earlier', text === loaded || text === '' ? earlier : text);
     } catch (error) {
       setResult({ text, sentence: messageOf(error) });
     }
@@ -74,6 +78,17 @@ export function ClusterFile() {
         <button type="button" onClick={() => void load(loadExisting)}>
           Load the existing cluster
         </button>
+        {earlier !== '' && (
+          <button
+            type="button"
+            onClick={() => {
+              form.set('text', earlier);
+              form.set('earlier', text === loaded ? '' : text);
+            }}
+          >
+            Restore the earlier text
+          </button>
+        )}
       </p>
       <Control form={form} name="text" isUnlabelled />
       <p class="actions">

@@ -3,7 +3,6 @@ import { counted } from '../../../../shared/lib/counted.ts';
 import type { GroupView, MemberView } from '../../../api/views/group-view.ts';
 import { State } from '../elements/badge.tsx';
 import type { Column } from '../elements/field-column.tsx';
-import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';
 
 /** Versions are shown only if they differ, as during an upgrade. */
@@ -22,11 +21,7 @@ export function Coordinators({ group: { members } }: { group: GroupView }) {
     { title: 'State', cell: ({ standing }) => <State of={standing} /> },
     { title: 'Lag', isNumber: true, cell: ({ lag }) => (lag === null ? '–' : counted(lag, 'change')) },
   ];
-  return (
-    <Section title="Coordinators">
-      <Table caption="Coordinators" columns={columns} items={members} keyOf={({ name }) => name} />
-    </Section>
-  );
+  return <Table caption="Coordinators" isSection columns={columns} items={members} />;
 }
 
 /** For a page that has lost its coordinator. Behind a proxy or under another name, it cannot tell which one that is, and lists all. */

@@ -5,36 +5,45 @@ import { useFilters } from '../../client/route.ts';
 import { Nothing } from './answered.tsx';
 import type { Column, FieldChoice } from './field-column.tsx';
 import { columnsOf } from './field-column.tsx';
+import { Section } from './headings.tsx';
 
 interface Props<T> extends FieldChoice<T> {
   /** Describes the table for screen readers. */
   readonly caption: string;
+  /** Whether the table is a section of its own, with the caption as its title. */
+  readonly isSection?: boolean;
   readonly columns?: readonly Column<T>[];
   /** The buttons of a row. */
   readonly action?: Column<T>['cell'];
   readonly items: readonly T[];
-  /** Shown instead of a table without items. */
+  /** Shown instead of a table without items. Without it, such a table is left out. */
   readonly nothing?: ComponentChildren;
-  readonly keyOf: (item: T) => string;
+  /** For rows with buttons, or that change their places. Default: the position. */
+  readonly keyOf?: (item: T) => string;
   /** The number of rows before "show more". Default: all. */
   readonly atOnce?: number;
   /** The current order of a sortable list. */
   readonly order?: string;
 }
 
-export function Table<T>({
+export function Table<T>(props: Props<T>) {
+  const { caption, isSection, items, nothing } = props;
+  if (items.length === 0) return nothing === undefined ? null : <Nothing>{nothing}</Nothing>;
+  const rows = <Rows {...props} />;
+  return isSection ? <Section title={caption}>{rows}</Section> : rows;
+}
+
+function Rows<T>({
   caption,
   columns: own = [],
   action,
   items,
-  nothing,
   keyOf,
   atOnce = items.length,
   order,
   ...choice
 }: Props<T>) {
   const [more, setMore] = useState(0);
-  if (items.length === 0 && nothing !== undefined) return <Nothing>{nothing}</Nothing>;
   const columns = [
     ...columnsOf(choice, items),
     ...own,
@@ -65,8 +74,8 @@ export function Table<T>({
             </tr>
           </thead>
           <tbody>
-            {items.slice(0, shown).map((item) => (
-              <tr key={keyOf(item)}>
+            {items.slice(0, shown).map((item, index) => (
+              <tr key={keyOf?.(item) ?? index}>
                 {columns.map((column) => (
                   <td key={column.title} class={classOf(column)}>
                     {column.cell(item)}

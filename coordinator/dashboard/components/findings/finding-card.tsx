@@ -7,8 +7,6 @@ import { Badge } from '../elements/badge.tsx';
 import { Ago } from '../elements/quantities.tsx';
 import { Linked, Sentence } from '../elements/text.tsx';
 
-const tones = { critical: 'critical', warning: 'warning', info: 'quiet' } as const;
-
 interface Props {
   readonly finding: ListedFinding;
   /** Leaves out the usual causes. */
@@ -18,24 +16,30 @@ interface Props {
 }
 
 export function FindingCard({ finding, isBrief, children }: Props) {
-  const { code, severity, sentence, cause, command, since, mutedUntil, consequences } = finding;
+  const { code, sentence, cause, command, since, expected, consequences } = finding;
   return (
     <article class="card finding">
-      <Badge tone={mutedUntil === null ? tones[severity] : 'quiet'}>{severity}</Badge>
+      <Severity of={finding} />
       <div>
         <Sentence text={sentence} />
-        {!isBrief && (
-          <p class="remedy">
-            <strong>Cause</strong> {cause}
-          </p>
-        )}
-        <p class="remedy">
-          {!isBrief && <strong>Remedy</strong>} {wordsBeforeCommand(finding)}
-        </p>
-        {command !== undefined && (
-          <p class="remedy">
-            {command.where} <code>{command.text}</code>
-          </p>
+        {expected === undefined ? (
+          <>
+            {!isBrief && (
+              <p class="remedy">
+                <strong>Cause</strong> {cause}
+              </p>
+            )}
+            <p class="remedy">
+              {!isBrief && <strong>Remedy</strong>} {wordsBeforeCommand(finding)}
+            </p>
+            {command !== undefined && (
+              <p class="remedy">
+                {command.where} <code>{command.text}</code>
+              </p>
+            )}
+          </>
+        ) : (
+          <p class="remedy">This is expected during the maintenance of {expected.server}.</p>
         )}
         <Consequences of={consequences} most={isBrief ? 3 : 10} />
         {children}
@@ -46,6 +50,11 @@ export function FindingCard({ finding, isBrief, children }: Props) {
       </p>
     </article>
   );
+}
+
+export function Severity({ of: { severity, mutedUntil, expected } }: { of: ListedFinding }) {
+  if (mutedUntil !== null) return <Badge tone="quiet">{expected === undefined ? 'muted' : 'expected'}</Badge>;
+  return <Badge tone={severity === 'info' ? 'quiet' : severity}>{severity}</Badge>;
 }
 
 export function Consequences({ of = [], most }: { of: ListedFinding['consequences']; most: number }) {

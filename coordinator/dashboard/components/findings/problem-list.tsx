@@ -10,7 +10,7 @@ import { Badge } from '../elements/badge.tsx';
 import { Since } from '../elements/quantities.tsx';
 import { Linked, Sentence } from '../elements/text.tsx';
 import { PlanActions } from '../plans/plan-actions.tsx';
-import { Consequences } from './finding-card.tsx';
+import { Consequences, Severity } from './finding-card.tsx';
 import { Repairs } from './repairs.tsx';
 
 export function ProblemList({ problems }: { problems: readonly Problem[] }) {
@@ -49,11 +49,11 @@ function Approval({ plan }: { plan: ListedPlan }) {
 }
 
 function OpenFinding({ finding, plan }: { finding: ListedFinding; plan: ListedPlan | null }) {
-  const { code, severity, sentence, since, consequences, command } = finding;
+  const { code, sentence, since, consequences, command } = finding;
   const isButton = useMay('operator') && isCommandOffered(finding);
   return (
     <article class="row problem">
-      <Badge tone={severity === 'critical' ? 'critical' : 'warning'}>{severity}</Badge>
+      <Severity of={finding} />
       <div>
         <Sentence text={sentence} />
         <p class="remedy">

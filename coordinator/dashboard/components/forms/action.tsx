@@ -158,7 +158,8 @@ export function useAttempt(form?: Form) {
     }
   }
 
-  const problem = own ?? form?.problems.rest.join(' ');
+  // The form says itself what was changed meanwhile.
+  const problem = own ?? (form?.missed ? null : form?.problems.rest.join(' '));
   const alert = problem ? (
     <span class="refusal" role="alert">
       {problem}

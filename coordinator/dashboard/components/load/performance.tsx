@@ -1,6 +1,5 @@
 // The load of the disks and processes of a volume or a host.
 import { describeGaps } from '../../../../shared/model/report/load-words.ts';
-import type { DiskLoadView, IostatView, ProcessLoadView } from '../../../api/views/iostat-view.ts';
 import { diskLoadFields, processLoadFields } from '../../../columns/load.ts';
 import { type Filters, questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
@@ -25,38 +24,24 @@ export function Performance({ of, nothing }: { of: Filters; nothing?: string }) 
                 {sentence}
               </p>
             ))}
-            <LoadTables view={view} />
+            <Table
+              caption="Load of each disk"
+              items={view.disks}
+              atOnce={shownAtOnce}
+              fields={diskLoadFields}
+              onPhone={['disk', 'latency', 'busy']}
+            />
+            <Table
+              caption="Load of each process"
+              items={view.processes}
+              atOnce={shownAtOnce}
+              fields={processLoadFields}
+              onPhone={['process', 'memory', 'cpu']}
+            />
             {isMeasured && <LoadCharts of={of} />}
           </Section>
         );
       }}
     </Answered>
-  );
-}
-
-function LoadTables({ view: { disks, processes } }: { view: IostatView }) {
-  return (
-    <>
-      {disks.length > 0 && (
-        <Table<DiskLoadView>
-          caption="Load of each disk"
-          items={disks}
-          atOnce={shownAtOnce}
-          keyOf={({ server, device }) => `${server} ${device}`}
-          fields={diskLoadFields}
-          onPhone={['disk', 'latency', 'busy']}
-        />
-      )}
-      {processes.length > 0 && (
-        <Table<ProcessLoadView>
-          caption="Load of each process"
-          items={processes}
-          atOnce={shownAtOnce}
-          keyOf={({ server, pid }) => `${server} ${pid}`}
-          fields={processLoadFields}
-          onPhone={['process', 'memory', 'cpu']}
-        />
-      )}
-    </>
   );
 }

@@ -27,11 +27,10 @@ export function BalanceTable({
           },
         ]}
       />
-      <Table<Balance['subvolumes'][number]>
+      <Table
         caption="Subvolumes before and after the rebalance"
         items={subvolumes}
         atOnce={shownAtOnce}
-        keyOf={({ index }) => String(index)}
         fields={balanceFields}
         onPhone={['used-before', 'used-after']}
       />

@@ -14,7 +14,6 @@ export function DetailTables({ of = [] }: { of: readonly Details[] | undefined }
             caption={title}
             columns={columns.map((column, at) => ({ title: column, cell: (row: string[]) => row[at] }))}
             items={rows}
-            keyOf={(row) => row.join('\n')}
             atOnce={20}
           />
         </div>

@@ -5,7 +5,7 @@ import { isDeletion } from '../../../../shared/model/access-roles.ts';
 import { furtherReasons } from '../../../../shared/model/volume/volume-words.ts';
 import type { PreviewView } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { change } from '../../client/client.ts';
+import { change, Refusal } from '../../client/client.ts';
 import type { PlanChoice } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { type Form, useForm } from '../../client/use-form.ts';
@@ -37,7 +37,12 @@ export function PlanPreview({ choices, form, onCreated }: Props) {
 
   async function look(choice: PlanChoice): Promise<void> {
     setLast(null);
-    setLast({ choice, typed, first: await change('POST', choice.path, choice.wanted) });
+    const first = await change('POST', choice.path, choice.wanted);
+    const { kind, sentence: detail } = first.decision;
+    // A mere no belongs to the field that has caused it.
+    if (form && kind === 'blocked' && first.plan === null && furtherReasons(first.decision).length === 0)
+      throw new Refusal({ status: 400, detail });
+    setLast({ choice, typed, first });
   }
 
   function finish(): void {

@@ -10,11 +10,10 @@ export function Stakes({ of: all = [] }: { of: readonly Stake[] | undefined }) {
   if (of.length === 0) return null;
   return (
     <div class="stakes">
-      <Table<Stake>
+      <Table
         caption="At stake"
         items={of}
         atOnce={10}
-        keyOf={(stake) => String(of.indexOf(stake))}
         columns={[
           { title: 'At stake', cell: ({ subject }) => <span class="long">{subject}</span> },
           { title: 'Remains on', cell: ({ survivors }) => <Names of={survivors} /> },

@@ -53,8 +53,8 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
       <strong>Add {disks.join(', ')}</strong>
       {isDone ? (
         <p role="status">
-          Declared. Mortar now formats and mounts each disk. If you keep a cluster.toml, update it:{' '}
-          <code>mortar export</code>
+          Declared. The list shows each disk as a slot once Mortar has formatted it. If you keep a
+          cluster.toml, update it: <code>mortar export</code>
         </p>
       ) : (
         <FormFields form={form} layout="rows" />

@@ -23,7 +23,8 @@ export function AddServer({ onClose }: { onClose: () => void }) {
         </li>
         <li>
           Add its blank disks under <a href={linkTo('disks')}>Disks</a>, or declare it under{' '}
-          <a href={linkTo('configuration')}>Configuration</a>. Mortar then adds it to the pool.
+          <a href={linkTo('configuration')}>Configuration</a>. Mortar then adds it to the pool, as it does
+          with a server that joins with <code>--slot</code>.
         </li>
       </ol>
       <p class="actions">

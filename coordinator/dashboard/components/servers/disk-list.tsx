@@ -1,10 +1,12 @@
 // The disks of one server or of all. Blank ones can be selected, and added in one step.
 import { useState } from 'preact/hooks';
 import { counted } from '../../../../shared/lib/counted.ts';
+import { readList } from '../../../../shared/lib/read-value.ts';
 import type { DiskView } from '../../../api/views/disk-view.ts';
 import { diskFields, noteOn } from '../../../columns/places.ts';
 import { useMay } from '../../client/caller.ts';
 import { questions } from '../../client/questions.ts';
+import { useForm } from '../../client/use-form.ts';
 import type { Column } from '../elements/field-column.tsx';
 import { Listing } from '../elements/listing.tsx';
 import { Table } from '../elements/table.tsx';
@@ -12,14 +14,15 @@ import { AddDisks } from './add-disks.tsx';
 
 export function DiskList({ server }: { server?: string }) {
   /** As `SERVER:DEVICE`, from any page of the list. */
-  const [selected, setSelected] = useState<readonly string[]>([]);
+  const form = useForm(`selected disks ${server}`, { disks: { label: 'Disks' } });
+  const selected = readList(form.values.disks);
   /** The disks in the preview, which stays open after they are added. */
   const [adding, setAdding] = useState<readonly string[] | null>(null);
   const isOperator = useMay('operator');
   const canAdd = ({ use, isFresh }: DiskView) => isOperator && use === 'blank' && isFresh;
 
   function select(names: readonly string[]): void {
-    setSelected([...new Set(names)].sort());
+    form.set('disks', [...new Set(names)].sort().join());
     setAdding(null);
   }
 
@@ -58,9 +61,9 @@ export function DiskList({ server }: { server?: string }) {
             />
           )}
           {adding !== null && (
-            <AddDisks disks={adding} onAdded={() => setSelected([])} onClose={() => setAdding(null)} />
+            <AddDisks disks={adding} onAdded={form.discard} onClose={() => setAdding(null)} />
           )}
-          <Table<DiskView>
+          <Table
             caption="Disks"
             items={disks}
             keyOf={nameOf}

@@ -15,11 +15,10 @@ const plannedColumn: Column<SlotView> = {
 
 export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
   return (
-    <Table<SlotView>
+    <Table
       caption="Slots with their usage"
       items={slots}
       nothing="No slots. Add a blank disk below, or declare a mounted one in cluster.toml."
-      keyOf={({ path }) => path}
       atOnce={25}
       fields={slotFields}
       looks={{ server: false, slot: { cell: (slot) => <SlotName slot={slot} /> }, tags: false }}

@@ -14,7 +14,6 @@ export function ZoneTable({ zones, around }: { zones: readonly ZoneView[]; aroun
     <Table
       caption="Zones"
       items={shown}
-      keyOf={({ zone }) => zone ?? ''}
       atOnce={shownAtOnce}
       fields={zoneFields}
       looks={{

@@ -56,19 +56,13 @@ function Keys({ share, keys }: { share: string; keys: readonly ShareKeyView[] })
       fields={keyFields}
       looks={{ name: false }}
       onPhone={['created']}
-      columns={[
-        {
-          title: 'Action',
-          isNumber: true,
-          cell: ({ name }) => (
-            <DeleteAction
-              label="Revoke"
-              path={`/v1/shares/${share}/keys/${name}`}
-              question={`Revoke ${name}? Programs that use it lose access.`}
-            />
-          ),
-        },
-      ]}
+      action={({ name }) => (
+        <DeleteAction
+          label="Revoke"
+          path={`/v1/shares/${share}/keys/${name}`}
+          question={`Revoke ${name}? Programs that use it lose access.`}
+        />
+      )}
     />
   );
 }

@@ -38,11 +38,7 @@ function Scanned({ usage }: { usage: UsageView }) {
         ))}
       </p>
       {usageTables(usage, (caption, fields, items) => (
-        <Table
-          key={caption}
-          {...{ ...layout, caption, fields, items }}
-          keyOf={(item) => String(fields[0]?.value(item))}
-        />
+        <Table key={caption} {...{ ...layout, caption, fields, items }} />
       ))}
     </>
   );

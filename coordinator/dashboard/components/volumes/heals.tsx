@@ -1,5 +1,3 @@
-// The pending heals of a volume, with the repairs for those that waiting does not end. A volume without any has no such section.
-import type { HealView } from '../../../api/views/heal-view.ts';
 import { backlogFields, healFields } from '../../../columns/volumes.ts';
 import { questions } from '../../client/questions.ts';
 import { repairPlanFor } from '../../client/repairs.ts';
@@ -17,20 +15,18 @@ export function Heals({ volume }: { volume: string }) {
   const { bricks, entries, isComplete, splitBrainCount, stuckCount } = heals;
   return (
     <Section title="Pending heals" aside={splitBrainCount > 0 && <Badge tone="critical">split-brain</Badge>}>
-      <Table<HealView['bricks'][number]>
+      <Table
         caption="Pending heals by brick"
         items={bricks}
         atOnce={shownAtOnce}
-        keyOf={({ brick }) => brick}
         fields={backlogFields}
         onPhone={['pending', 'trend']}
       />
-      <Table<HealView['entries'][number]>
+      <Table
         caption="Oldest entries"
         items={entries}
         atOnce={shownAtOnce}
         nothing="No paths yet."
-        keyOf={({ subvolume, gfid, path }) => `${subvolume} ${gfid} ${path}`}
         fields={healFields}
         looks={{ waiting: { title: 'First seen' } }}
         onPhone={['waiting', 'reason']}

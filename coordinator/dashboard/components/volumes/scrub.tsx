@@ -1,12 +1,12 @@
 // The scrub of a volume: when its copies were last proved equal, the comparison in progress, and the differences.
 import { counted } from '../../../../shared/lib/counted.ts';
-import { describeAspects } from '../../../../shared/model/volume/scrub-words.ts';
 import type { ScrubView } from '../../../api/views/scrub-view.ts';
+import { differenceFields } from '../../../columns/volumes.ts';
 import { questions } from '../../client/questions.ts';
 import { repairPlanFor } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { useAnswer } from '../../client/use-answer.ts';
-import { Badge } from '../elements/badge.tsx';
+import { State } from '../elements/badge.tsx';
 import { Section } from '../elements/headings.tsx';
 import { Ago, Duration, Size } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
@@ -24,7 +24,7 @@ export function Scrub({ volume, hasCopies }: { volume: string; hasCopies: boolea
   const { running, obstacle, verdict, differences, canAccept } = scrub;
   const path = `/v1/volumes/${encodeURIComponent(volume)}/scrub` as const;
   return (
-    <Section title="Scrub" aside={<ScrubBadge scrub={scrub} />}>
+    <Section title="Scrub" aside={<State of={scrub.standing} />}>
       <div class="scrub">
         {hasCopies && <Proof scrub={scrub} />}
         {running !== null && <Running running={running} />}
@@ -68,16 +68,6 @@ export function Scrub({ volume, hasCopies }: { volume: string; hasCopies: boolea
   );
 }
 
-function ScrubBadge({ scrub: { verdict, running } }: { scrub: ScrubView }) {
-  if (verdict === 'differ') return <Badge tone="critical">copies differ</Badge>;
-  if (running === null) return verdict === 'failed' ? <Badge tone="warning">failed</Badge> : null;
-  return running.whyPaused === null ? (
-    <Badge tone="busy">in progress</Badge>
-  ) : (
-    <Badge tone="quiet">paused</Badge>
-  );
-}
-
 function Proof({ scrub: { volume, proved, next } }: { scrub: ScrubView }) {
   const when = (at: number | null) => (at === null ? 'never' : <Ago at={at} />);
   return (
@@ -112,24 +102,12 @@ function Running({ running }: { running: NonNullable<ScrubView['running']> }) {
 function Differences({ scrub: { volume, differences, differing, lists } }: { scrub: ScrubView }) {
   return (
     <>
-      <Table<ScrubView['differences'][number]>
+      <Table
         caption="Differences"
         items={differences}
         atOnce={shownAtOnce}
-        keyOf={({ path, subvolume }) => `${subvolume} ${path}`}
-        columns={[
-          {
-            title: 'Path',
-            cell: ({ path, shardOf }) => (
-              <Path of={shardOf === undefined ? path : `${path} (of ${shardOf})`} />
-            ),
-          },
-          { title: 'Difference', cell: ({ aspects }) => describeAspects(aspects) },
-          {
-            title: 'Outliers',
-            cell: ({ outliers }) => (outliers.length === 0 ? 'unknown' : <Path of={outliers.join(', ')} />),
-          },
-        ]}
+        fields={differenceFields}
+        onPhone={['difference', 'outliers']}
       />
       {differences.length < differing &&
         lists.map(({ server, path }) => (

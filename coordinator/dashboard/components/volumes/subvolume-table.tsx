@@ -14,11 +14,10 @@ export function SubvolumeTable({ volume }: { volume: VolumeView }) {
   const { subvolumes, filledSubvolumes } = volume;
   const isFilled = ({ index }: SubvolumeView) => filledSubvolumes.includes(index);
   return (
-    <Table<SubvolumeView>
+    <Table
       caption="Subvolumes, fullest first"
       items={subvolumes}
       atOnce={shownAtOnce}
-      keyOf={({ index }) => String(index)}
       fields={subvolumeFields(volume)}
       looks={{
         subvolume: { title: '#' },

@@ -1,11 +1,11 @@
 // Who may mount a volume, the hosts that it has refused, and the plans that change its clients.
 import { readListOf } from '../../../../shared/lib/read-value.ts';
-import { atTime } from '../../../../shared/lib/time.ts';
 import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { planFor } from '../../client/repairs.ts';
 import { useForm } from '../../client/use-form.ts';
 import { Section } from '../elements/headings.tsx';
+import { Ago } from '../elements/quantities.tsx';
 import { Table } from '../elements/table.tsx';
 import { Sentence } from '../elements/text.tsx';
 import { FormFields } from '../forms/form.tsx';
@@ -38,18 +38,15 @@ export function VolumeAccess({ volume: { name, access, refusedHosts } }: { reado
   return (
     <Section title="Access">
       <Sentence text={access.sentence} />
-      {refusedHosts.length > 0 && (
-        <Table
-          caption="Recently refused hosts"
-          items={refusedHosts}
-          keyOf={({ command }) => command}
-          columns={[
-            { title: 'Refused host', cell: (host) => host.name ?? host.address },
-            { title: 'Last attempt', cell: ({ at }) => atTime(at) },
-            { title: 'To admit it', cell: ({ command }) => <code class="long">{command}</code> },
-          ]}
-        />
-      )}
+      <Table
+        caption="Recently refused hosts"
+        items={refusedHosts}
+        columns={[
+          { title: 'Refused host', cell: (host) => host.name ?? host.address },
+          { title: 'Last attempt', cell: ({ at }) => <Ago at={at} /> },
+          { title: 'To admit it', cell: ({ command }) => <code class="long">{command}</code> },
+        ]}
+      />
       {isOperator && <FormFields form={form} />}
       <div class="actions">
         <PlanPreview form={form} choices={choices} />

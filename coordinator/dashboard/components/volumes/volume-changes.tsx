@@ -1,9 +1,8 @@
-// The plans that an operator can request for a volume.
-import { useState } from 'preact/hooks';
 import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { planFor, replacementFor } from '../../client/repairs.ts';
-import { Select } from '../forms/controls.tsx';
+import { useForm } from '../../client/use-form.ts';
+import { FormFields } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
 
 export function VolumeChanges({ volume: { name, shape } }: { volume: VolumeView }) {
@@ -31,17 +30,18 @@ export function BrickReplacement({ volume: { name, status, subvolumes } }: { vol
   // A brick that is down is the one to replace.
   const worst = bricks.find(({ isUp }) => isUp === false) ?? bricks[0];
   const specOf = ({ host, path }: (typeof bricks)[number]) => `${host}:${path}`;
-  const [chosen, choose] = useState<string | null>(null);
-  const brick = chosen ?? (worst === undefined ? '' : specOf(worst));
-  if (!useMay('operator') || status !== 'started') return null;
   const texts = bricks.map((each) => [
     specOf(each),
     `${specOf(each)}${each.isUp === false ? ' (down)' : ''}`,
   ]);
+  const form = useForm(`replace in ${name}`, {
+    brick: { label: 'Brick', choices: Object.fromEntries(texts), initial: worst ? specOf(worst) : '' },
+  });
+  if (!useMay('operator') || status !== 'started') return null;
   return (
     <div class="actions">
-      <Select label="Brick" value={brick} choices={Object.fromEntries(texts)} onChange={choose} />
-      <PlanPreview key={brick} choices={[replacementFor(name, brick)]} />
+      <FormFields form={form} layout="line" />
+      <PlanPreview form={form} choices={[replacementFor(name, form.values.brick)]} />
     </div>
   );
 }

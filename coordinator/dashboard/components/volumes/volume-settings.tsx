@@ -37,20 +37,17 @@ export function VolumeMount({ volume: { mountCommand, hostsLines, hasFirewall, a
 export function VolumeClients({ volume: { clients = [], areClientsKnown } }: Props) {
   return (
     <Section title="Clients">
-      {clients.length > 0 && (
-        <Table
-          caption="Clients of the volume"
-          items={clients}
-          keyOf={({ name }) => name}
-          columns={[
-            { title: 'Client', cell: ({ name }) => name },
-            {
-              title: 'Mounts',
-              cell: ({ mounts }) => <span class="long">{mounts.join(', ') || 'unknown'}</span>,
-            },
-          ]}
-        />
-      )}
+      <Table
+        caption="Clients of the volume"
+        items={clients}
+        columns={[
+          { title: 'Client', cell: ({ name }) => name },
+          {
+            title: 'Mounts',
+            cell: ({ mounts }) => <span class="long">{mounts.join(', ') || 'unknown'}</span>,
+          },
+        ]}
+      />
       {areClientsKnown ? (
         clients.length === 0 && <p>No clients.</p>
       ) : (
@@ -79,7 +76,6 @@ export function VolumeOptions({ volume: { name, options } }: Props) {
       <Table
         caption="Options that are set"
         items={Object.keys(options).sort()}
-        keyOf={(key) => key}
         columns={[
           { title: 'Option', cell: (key) => <span class="long">{key}</span> },
           { title: 'Value', cell: (key) => <span class="long">{options[key]}</span> },

@@ -55,7 +55,7 @@ interface Props {
 export function VolumeTable({ volumes, isBrief = false, ...list }: Props) {
   return (
     <>
-      <Table<VolumeSummary>
+      <Table
         caption="Volumes with their usage and expansion status"
         items={volumes}
         nothing={<NoVolumes />}

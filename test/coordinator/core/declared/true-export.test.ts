@@ -116,3 +116,10 @@ test.each([
 ])('a retired server stays declared for %s', (text) => {
   expect(withoutServer(file(text), gluster3)).toEqual(file(text));
 });
+
+test('the first declaration of a volume with fewer subvolumes says that it keeps them', () => {
+  const { volumes } = stateWith(file(vol1('subvolumes = 2'))).cluster;
+  expect(compareDeclarations(null, file(vol1('subvolumes = 1')), volumes).at(-1)?.sentence).toMatch(
+    /is declared, but it keeps its bricks/,
+  );
+});

@@ -12,7 +12,7 @@ import { bricksOn } from '../../../support/plans/replacement-cases.ts';
 
 const { plan } = recordOf(removalApproved());
 const other = {
-  ...proposePlan({ ...plan, id: 'earlier' as PlanId }),
+  ...proposePlan({ ...plan, id: 'earlier' as PlanId, goal: { kind: 'form-pool', servers: [] } }),
   status: 'running',
   startedAt: morning,
 } as const;

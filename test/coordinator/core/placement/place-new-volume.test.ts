@@ -116,3 +116,12 @@ test.each<[PlanRequest, string]>([
   const { plan } = previewRequest(state, request, morning) as Preview;
   expect(plan?.reasons).toContainEqual(expect.stringContaining(words));
 });
+
+test('an expansion takes an empty disk before that of an empty volume', () => {
+  const servers = alikeServers(3, { b1: large, b2: large, b3: large });
+  const state = buildState({ servers, volumes: { films, fresh: replicaOn('b2', 'fresh') } });
+  const { plan } = previewRequest(state, { kind: 'grow', volume: 'films' as VolumeName }, morning) as Preview;
+  expect(
+    plan?.steps.flatMap((step) => (step.kind === 'make-brick-directory' ? step.mountPoint : [])),
+  ).toEqual(Array(3).fill('/bricks/b3'));
+});

@@ -17,6 +17,7 @@ const typed = { name: 'team', allow: '10.0.0.1, 10.0.0.300', 'level.freePercent'
 
 test.each([
   ['create.sizeBytes must be a size', { sizeBytes: 'Size must be a size' }],
+  ['team cannot admit 10.0.0.300', { allow: 'team cannot admit 10.0.0.300' }],
   ['disks.0.mount must be a path', { mount: 'Mount point must be a path' }],
   [
     'email.host is missing; it must be a host; email.to[1] must be an address (found "email.host")',
