@@ -119,7 +119,7 @@ describe('a cluster with room to grow', () => {
     ],
     [
       ['grow', 'vol1', '--dry-run'],
-      ['decision', 'plan', 'timeToFull', 'descriptions', 'waits', 'proposed'],
+      ['decision', 'plan', 'timeToFull', 'descriptions', 'caveats', 'proposed'],
     ],
   ])('mortar %j --json prints JSON and nothing else', async (args, keys) => {
     const { stdout, stderr } = await runMortar([...args, '--json'], { url });
@@ -211,7 +211,9 @@ describe('a cluster with room to grow', () => {
     ]);
     await served.settle();
     const { stdout } = await runMortar(['plans', plan], { url });
-    expect(stdout).toMatch(/^ +1 +ordered +1 +create the brick directory \/bricks\/b2\/vol1-2 on gluster1/m);
+    expect(stdout).toMatch(
+      /^ +1 +in progress +1 +create the brick directory \/bricks\/b2\/vol1-2 on gluster1/m,
+    );
     expect(stdout).toMatch(/^2026-11-21 10:00:00Z +\+\d+ms +order-sent +create the brick directory /m);
     expect((await runMortar(['plan', 'show', plan], { url })).stdout).toBe(stdout);
 

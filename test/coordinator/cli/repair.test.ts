@@ -55,5 +55,7 @@ test('repairs a muted finding after the approval, and journals that', async () =
   expect((await mortar('repair')).stdout).toContain(id);
   expect((await mortar(approval)).code).toBe(0);
   await served.settle();
-  expect((await mortar(`plan show ${id}`)).stdout).toMatch(/1 +ordered +1 +start gluster2:.*approved by/s);
+  expect((await mortar(`plan show ${id}`)).stdout).toMatch(
+    /1 +in progress +1 +start gluster2:.*approved by/s,
+  );
 });

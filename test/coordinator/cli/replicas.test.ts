@@ -1,5 +1,6 @@
 // The line about a geo-replication session in `mortar describe`.
 import { expect, test } from 'vitest';
+import { standing } from '../../../coordinator/api/views/standing.ts';
 import type { VolumeView } from '../../../coordinator/api/views/volume-view.ts';
 import { renderReplica } from '../../../coordinator/cli/commands/volumes.ts';
 
@@ -9,6 +10,7 @@ const check = { at: 0, files: 16, differing: [], problem: null };
 const replica = {
   target: 'root@backup1::films',
   state: 'active',
+  standing: standing('copying', 'good'),
   servers: [],
   isFirstCopy: false,
   behindSince: null,
@@ -23,7 +25,11 @@ test.each([
   [{ isFirstCopy: true, check: null }, 'copying, the first copy is not finished, not compared yet'],
   [{ check: { ...check, differing: ['a'] } }, 'copying, up to date, 1 different in 16 compared files'],
   [
-    { state: 'faulty', behindSince: Date.UTC(2026, 10, 21, 10), check: { ...check, problem: 'x' } },
+    {
+      standing: standing('faulty', 'warning'),
+      behindSince: Date.UTC(2026, 10, 21, 10),
+      check: { ...check, problem: 'x' },
+    },
     'faulty, changes since 2026-11-21 10:00:00Z are not copied yet, comparison failed',
   ],
 ])('%j is told as: %s', (over, words) => {
