@@ -4,6 +4,7 @@ import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Strict } from '../../../shared/model/schema.ts';
+import { wantedContents } from '../../core/configuration/compile-bundles.ts';
 import { compareWithReality } from '../../core/declared/compare-with-reality.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
@@ -52,7 +53,10 @@ export function addConfigurationRoutes(api: Api, coordination: Coordination) {
       response: { 200: Page(ConfigurationSummary) },
       handler({ query }) {
         const { state, cluster } = coordination.current();
+        // A host that is gone keeps its generation, in case it returns.
+        const hosts = wantedContents(cluster, state);
         const wanted = [...state.configurations.values()]
+          .filter(({ server }) => hosts.has(server) || state.servers.has(server))
           .map((known) => summarizeConfiguration(known, state, cluster))
           .filter(({ isTaken }) => passes(isTaken === true, query.taken));
         return paginate(wanted, ({ server }) => nameKey(server), query);

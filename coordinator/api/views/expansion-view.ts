@@ -1,7 +1,9 @@
 // The expansions of a volume as the API returns them, PURE.
 import { type Static, Type } from 'typebox';
 import { PlanId } from '../../../shared/model/names.ts';
+import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
+import { plansFor } from '../../core/cluster/plan-index.ts';
 import type { State } from '../../core/cluster/state.ts';
 import {
   describeExpansion,
@@ -33,10 +35,12 @@ export function viewExpansions(state: State, { volume }: ClusterVolume): Expansi
   return expansionsOf(state, volume).slice(-mostExpansions).map(viewExpansion);
 }
 
-/** Null if no stored plan has expanded the volume. */
+/** Null if no stored plan has expanded the volume since it last shrank. */
 export function viewLastExpansion(state: State, cluster: ClusterVolume): LastExpansionView | null {
   const last = expansionsOf(state, cluster.volume).at(-1);
-  if (last === undefined) return null;
+  const shrankLater = ({ plan: { before, after }, status, endedAt }: PlanRecord): boolean =>
+    status === 'done' && after.sizeBytes < before.sizeBytes && (endedAt ?? 0) > (last?.at ?? 0);
+  if (last === undefined || plansFor(state, cluster.volume).some(shrankLater)) return null;
   const sentence = `${describeExpansion(cluster.volume.name, last)}; ${whereNewFilesGo(state, cluster, last)}`;
   return { ...viewExpansion(last), sentence };
 }

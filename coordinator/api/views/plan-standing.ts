@@ -7,6 +7,7 @@ import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import { movesFiles } from '../../../shared/model/plan/step.ts';
 import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { foreseeWaits } from '../../core/execution/foresee-waits.ts';
+import { whyPaused } from '../../core/execution/pause-plan.ts';
 import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing } from './standing.ts';
@@ -23,11 +24,14 @@ const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> =
   cancelled: 'quiet',
 };
 
-/** A plan is `waiting` while its next step has a reason not to begin, and `pausing` until its work has stopped. */
+/** A plan is `waiting` while it is held or its next step has a reason not to begin, and `pausing` until its work has stopped. */
 export function planStanding(record: PlanRecord, { state, cluster }: Seen): Standing {
   const { plan, status, steps, startedAt, endedAt, stop, message } = record;
-  const work = status === 'paused' ? unstoppedWork(state, cluster, record) : null;
-  if (work !== null) return standing('pausing', 'warning', { reason: work });
+  const hold = status === 'paused' || status === 'running' ? whyPaused(state, record) : null;
+  const work = hold === null ? null : unstoppedWork(state, cluster, record);
+  if (work !== null && status === 'paused') return standing('pausing', 'warning', { reason: work });
+  if (hold !== null && work === null && status === 'running')
+    return standing('waiting', 'quiet', { reason: hold });
   const at = steps.findIndex((step) => step.status !== 'done');
   const next = steps[at];
   if (status === 'running' && next?.status === 'waiting' && next.message !== null) {

@@ -132,7 +132,11 @@ type Seen = Pick<Current, 'state' | 'cluster'>;
 
 /** Returns one entry of the list of plans. */
 export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {
-  return { ...summarizePlan(record, seen), job: progressOf(record, seen.cluster) };
+  const summary = summarizePlan(record, seen);
+  const job = progressOf(record, seen.cluster);
+  // Work that stands still has no speed.
+  const isIdle = ['paused', 'waiting'].includes(summary.standing.word);
+  return { ...summary, job: job && isIdle ? { ...job, bytesPerSecond: null, timeLeftMs: null } : job };
 }
 
 /** Returns a plan without its steps. */
@@ -195,7 +199,7 @@ export function viewPreview(
 export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: JournalPage): PlanView {
   const obstacle = record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null;
   return {
-    ...summarizePlan(record, { state, cluster }),
+    ...listPlan(record, { state, cluster }),
     steps: stepsOf(record).flatMap((step, index) => {
       const progress = record.steps[index];
       return progress === undefined
@@ -213,7 +217,6 @@ export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: 
     candidates: record.plan.candidates,
     balance: record.plan.balance ?? null,
     ...(record.plan.details && { details: record.plan.details }),
-    job: progressOf(record, cluster),
     obstacle,
     caveats: record.status === 'proposed' && obstacle === null ? caveatsOf(record, { state, cluster }) : [],
     journal: viewJournal(journal),

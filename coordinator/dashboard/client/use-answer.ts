@@ -45,10 +45,11 @@ export async function renewVersions(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-/** An answer on the screen that is out of date or missing, because its newest request has failed. Null if there is none. */
+/** The oldest answer on the screen that is out of date or missing, because its newest request has failed. Null if there is none. */
 export function useFailedAnswer(): Answer<unknown> | null {
   failures.use();
-  return shown.values().find(({ value, refusal }) => (value === null ? mayPass(refusal) : refusal)) ?? null;
+  const failed = shown.values().filter(({ value, refusal }) => (value === null ? mayPass(refusal) : refusal));
+  return [...failed].sort((a, b) => (a.at || Infinity) - (b.at || Infinity) || 0)[0] ?? null;
 }
 
 /** Sends the request now, and again after each change of its topics or a failure that may pass. */

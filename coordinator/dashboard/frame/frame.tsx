@@ -153,24 +153,24 @@ function ConnectionBanner({ group }: { group: GroupView | undefined }) {
   const loss = useLoss();
   const failed = useFailedAnswer();
   const lostMs = loss === null ? 0 : Date.now() - loss.since;
+  const age = failed?.value != null && (
+    <>
+      {' '}
+      (read <Ago at={failed.at} />)
+    </>
+  );
   return (
     <div class="outdated" role="status">
       {loss === null && failed !== null && (
         <p class="banner">
           <strong>Some data below is {failed.value === null ? 'missing' : 'out of date'}</strong>
-          {failed.value !== null && (
-            <>
-              {' '}
-              (read <Ago at={failed.at} />)
-            </>
-          )}
-          : {failed.refusal?.message}
+          {age}: {failed.refusal?.message}
         </p>
       )}
       {lostMs > graceMs && (
         <p class="banner">
           <strong>Disconnected for {formatDuration(Math.floor(lostMs / 1_000) * 1_000)}.</strong> The data
-          below may be out of date. {loss?.refusal?.message} Reconnecting …
+          below may be out of date{age}. {loss?.refusal?.message} Reconnecting …
           {group && <OtherCoordinators group={group} />}
         </p>
       )}

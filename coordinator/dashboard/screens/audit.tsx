@@ -45,22 +45,24 @@ function AuditTable({ entries }: { entries: readonly AuditEntry[] }) {
         when: { cell: ({ at }) => <Moment at={at} /> },
         from: { cell: ({ address }) => address ?? 'coordinator host' },
         request: { cell: (entry) => <RequestedChange entry={entry} /> },
-        status: {
-          cell: ({ status }) =>
-            status < 400 ? <Badge tone="good">done</Badge> : <Badge tone="warning">refused</Badge>,
-        },
+        status: false,
         error: false,
       }}
-      onPhone={['caller', 'request', 'status']}
+      onPhone={['caller', 'request']}
     />
   );
 }
 
 /** Shows `approve plan` for `approvePlan`. The path identifies the plan. */
-function RequestedChange({ entry: { operation, method, path, problem, changes } }: { entry: AuditEntry }) {
+function RequestedChange({
+  entry: { operation, method, path, status, problem, changes },
+}: {
+  entry: AuditEntry;
+}) {
   return (
     <>
-      {operation?.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`) ?? 'unknown operation'}
+      {operation?.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`) ?? 'unknown operation'}{' '}
+      <Badge tone={status < 400 ? 'good' : 'warning'}>{status < 400 ? 'done' : 'refused'}</Badge>
       <p class="fine long">
         {method} {path}
       </p>

@@ -17,6 +17,7 @@ import { alikeServers, buildState, GiB, morning } from '../../support/clusters/c
 import { historyOf } from '../../support/clusters/history-of.ts';
 import { uneven } from '../../support/plans/decided-growth.ts';
 import { endedExpansion, expandedState, keyOfSubvolume } from '../../support/plans/expanded-volume.ts';
+import { recordOf } from '../../support/plans/plan-in-flight.ts';
 import { removalApproved } from '../../support/plans/removal-in-flight.ts';
 import { quiet } from '../../support/plans/replacement-cases.ts';
 import { runToEnd } from '../../support/plans/simulated-pool.ts';
@@ -54,6 +55,13 @@ test.each([
   const { lastExpansion, expansions } = await get(expandedState(old, added));
   expect(lastExpansion.sentence).toMatch(sentence);
   expect(expansions).toMatchObject([{ sizeBytesBefore: 100 * GiB, sizeBytesAfter: 200 * GiB }]);
+});
+
+test('an expansion is no longer news after a shrink', async () => {
+  const state = expandedState(6, 90);
+  const shrink = { ...recordOf(removalApproved()), status: 'done', endedAt: morning } as const;
+  const plans = new Map(state.plans).set(shrink.plan.id, shrink);
+  expect(await get({ ...state, plans })).toMatchObject({ lastExpansion: null, expansions: [{}] });
 });
 
 test('a plan that ended early counts only if it has added bricks, and is no success', async () => {

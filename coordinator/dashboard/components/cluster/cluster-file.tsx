@@ -51,6 +51,7 @@ export function ClusterFile() {
   const look = (remove: readonly string[]) =>
     void attempt(async () => {
       setResult(null);
+      form.refuse([]);
       setShown({
         text,
         remove,

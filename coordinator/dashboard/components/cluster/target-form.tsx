@@ -82,7 +82,8 @@ export function ChangeTarget({ name, onClose }: { name: string; onClose: () => v
     if (value !== null) form.open();
   }, [value !== null]);
   // The form of a target that was removed stays, and saving it is refused.
-  if (form.isOpen) return <TargetForm form={form} title={`Change ${name}`} onClose={onClose} />;
+  const title = refusal?.status === 404 ? `${name} was removed` : `Change ${name}`;
+  if (form.isOpen) return <TargetForm form={form} title={title} onClose={onClose} />;
   return refusal?.status === 404 ? null : <Answered to={answer}>{() => null}</Answered>;
 }
 

@@ -20,8 +20,17 @@ export function Candidates({ candidates }: { candidates: readonly Candidate[] })
         items={sorted}
         atOnce={shownAtOnce}
         fields={candidateFields}
-        looks={{ verdict: { cell: ({ verdict }) => <Badge tone={tones[verdict]}>{verdict}</Badge> } }}
-        onPhone={['slot', 'verdict', 'reason']}
+        looks={{
+          reason: false,
+          verdict: {
+            cell: ({ verdict, reason }) => (
+              <>
+                <Badge tone={tones[verdict]}>{verdict}</Badge> <small class="why">{reason}</small>
+              </>
+            ),
+          },
+        }}
+        onPhone={['slot', 'verdict']}
       />
     </div>
   );

@@ -22,7 +22,7 @@ export function SlotTable({ slots }: { slots: readonly SlotView[] }) {
       atOnce={25}
       fields={slotFields}
       looks={{ server: false, slot: { cell: (slot) => <SlotName slot={slot} /> }, tags: false }}
-      onPhone={['free', 'bricks']}
+      onPhone={['free']}
       isExplained
       columns={slots.some(({ planned }) => planned.length > 0) ? [plannedColumn] : []}
     />

@@ -64,14 +64,13 @@ export function VolumeSpace({ volume }: { volume: VolumeView }) {
     {
       name: 'Full in',
       value: <FullWhen {...volume} />,
-      note:
-        outOfSpaceAt === null ? (
-          'no forecast'
-        ) : (
-          <>
-            <FullRange fullAt={outOfSpaceAt} /> by forecast
-          </>
-        ),
+      note: volume.isFull ? undefined : outOfSpaceAt === null ? (
+        'no forecast'
+      ) : (
+        <>
+          <FullRange fullAt={outOfSpaceAt} /> by forecast
+        </>
+      ),
     },
   ];
   return <Figures of={figures} />;

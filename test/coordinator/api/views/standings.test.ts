@@ -4,12 +4,14 @@ import { expect, test } from 'vitest';
 import { viewConfiguration } from '../../../../coordinator/api/views/configuration-view.ts';
 import { listedDisks, viewDisk } from '../../../../coordinator/api/views/disk-view.ts';
 import { planStanding } from '../../../../coordinator/api/views/plan-standing.ts';
+import { listPlan } from '../../../../coordinator/api/views/plan-view.ts';
 import { type ShareView, shareStanding } from '../../../../coordinator/api/views/share-view.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
+import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
 import {
   alikeServers,
@@ -21,6 +23,7 @@ import {
 } from '../../../support/clusters/cluster-builder.ts';
 import { seenDisk } from '../../../support/clusters/seen-disks.ts';
 import { fixLayout, poolAt, recordOf } from '../../../support/plans/plan-in-flight.ts';
+import { removalApproved } from '../../../support/plans/removal-in-flight.ts';
 import { stateOf } from '../../../support/plans/simulated-pool.ts';
 
 const server = 'gluster1' as ServerName;
@@ -70,6 +73,22 @@ test('a plan whose next step waits is not running, and one whose step goes on is
   expect(shown(waiting)).toMatchObject({ word: 'waiting', reason: 'step 4: waiting for the window' });
   expect(shown({ ...record, status: 'paused' }).word).toBe('pausing');
   expect(shown({ ...waiting, status: 'paused' }).word).toBe('paused');
+});
+
+test('a move that a freeze has stopped is waiting, and has no speed', () => {
+  const pool = removalApproved();
+  const at = recordOf(pool).plan.steps.findIndex(({ kind }) => kind === 'rebalance');
+  const moving = { status: 'ordered', orderedAt: pool.now - 60_000, attempts: 1 } as const;
+  const steps = recordOf(pool).steps.map((step, index) =>
+    index < at ? { ...step, status: 'done' as const } : index === at ? { ...step, ...moving } : step,
+  );
+  const state = stateOf(pool, { rest: { intent: { ...defaultClusterIntent, isFrozen: true } } });
+  const { standing, job } = listPlan(
+    { ...recordOf(pool), steps },
+    { state, cluster: viewCluster(state, pool.now) },
+  );
+  expect(standing).toMatchObject({ word: 'waiting', reason: expect.stringContaining('frozen') });
+  expect(job?.bytesPerSecond ?? null).toBeNull();
 });
 
 test.each([
