@@ -24,6 +24,9 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     fleet = await startFleet({ servers: 3, disks: 4 });
     browsers = { alice: await openBrowser(), bob: await openBrowser() };
     for (const name of ['alice', 'bob'] as const) tokens[name] = await createToken(name);
+    // Changes are refused until all servers have sent the results of their probes.
+    const preview = () => fleet.send('POST', '/v1/volumes/archive/plans', { goal: 'stop-volume' });
+    while ((await preview()).body.decision.kind !== 'proposed') await sleep(500);
     writing = setInterval(() => fleet.write('films', 0.00001), 500);
   }, 240_000);
   afterEach(async () => {

@@ -2,6 +2,7 @@
 import type { DecisionKind } from '../../../shared/model/policy/decision.ts';
 import { decisionWordOf } from '../../../shared/model/volume/volume-words.ts';
 import type { ClusterVolume } from '../../core/cluster/cluster.ts';
+import { isDiverted } from '../../core/growth/expansions.ts';
 import { findingsByVolume } from '../../core/health/critical-volumes.ts';
 import { conditionOf } from '../../core/health/volume-condition.ts';
 import type { Current } from '../../loop/current.ts';
@@ -23,10 +24,11 @@ export function volumeStanding({ findings, cluster }: Current, volume: ClusterVo
   return withFindings(availabilityOf(volume), findingsByVolume(findings, cluster).get(volume.volume.name));
 }
 
-/** Whether a finding says that the volume is full now. It then has no forecast, because its use cannot grow. */
-export function isFull({ findings, cluster }: Current, { volume }: ClusterVolume): boolean {
+/** Whether a finding says that the volume is full now, and no other subvolume takes its new files. It then has no forecast. */
+export function isFull({ findings, cluster }: Current, { volume, subvolumes }: ClusterVolume): boolean {
   const own = findingsByVolume(findings, cluster).get(volume.name) ?? [];
-  return own.some(({ code }) => code === 'volume-full');
+  const hasRoom = subvolumes.length > 1 && subvolumes.some((each) => !isDiverted(volume, each));
+  return !hasRoom && own.some(({ code }) => code === 'volume-full');
 }
 
 const decisionSeverities: Readonly<Record<DecisionKind, Standing['severity']>> = {

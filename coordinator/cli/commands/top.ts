@@ -27,7 +27,7 @@ export function addTopCommand(program: MortarCommand): void {
   });
 }
 
-async function growthOf(client: Client, { name, fullest, space }: VolumeSummary): Promise<Growth> {
+async function growthOf(client: Client, { name, fullest, space, isFull }: VolumeSummary): Promise<Growth> {
   const path = `/v1/volumes/${encodeURIComponent(name)}/forecast` as const;
   const { asOf, whole, outOfSpace } = await client.get(path);
   return {
@@ -35,7 +35,7 @@ async function growthOf(client: Client, { name, fullest, space }: VolumeSummary)
     fullestFreePercent: fullest?.freePercent ?? null,
     freeBytes: space?.freeBytes ?? null,
     bytesPerDay: whole.bytesPerDay,
-    fullInMs: outOfSpace.fullAt && Math.max(0, outOfSpace.fullAt.likely - asOf),
+    fullInMs: isFull ? 0 : outOfSpace.fullAt && Math.max(0, outOfSpace.fullAt.likely - asOf),
   };
 }
 
@@ -46,7 +46,8 @@ const growthList: List<Growth> = {
       title: 'FULL IN',
       kind: 'duration',
       value: ({ fullInMs }) => fullInMs,
-      text: ({ fullInMs }) => (fullInMs === null ? 'no forecast' : formatDuration(fullInMs)),
+      text: ({ fullInMs }) =>
+        fullInMs === null ? 'no forecast' : fullInMs === 0 ? 'full now' : formatDuration(fullInMs),
     },
     {
       title: 'PER DAY',

@@ -57,6 +57,13 @@ test.each([
   expect(expansions).toMatchObject([{ sizeBytesBefore: 100 * GiB, sizeBytesAfter: 200 * GiB }]);
 });
 
+test('a volume whose old subvolume is full is critical, but not full', async () => {
+  expect(await get(expandedState(0.5, 90))).toMatchObject({
+    isFull: false,
+    standing: { severity: 'critical' },
+  });
+});
+
 test('an expansion is no longer news after a shrink', async () => {
   const state = expandedState(6, 90);
   const shrink = { ...recordOf(removalApproved()), status: 'done', endedAt: morning } as const;
