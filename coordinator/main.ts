@@ -24,6 +24,7 @@ import { createTargets } from './notify/create-targets.ts';
 import { openGroup } from './standby/members/open-group.ts';
 import { openState } from './standby/members/open-state.ts';
 import { readOwnSettings, readRunningConfig } from './standby/settings/adopted-settings.ts';
+import { namedCertificate, namesOfHost } from './trust/certificate.ts';
 
 const name = 'mortar-coordinator';
 const usage = `usage: mortar-coordinator [--config FILE] | --help | --version
@@ -123,6 +124,7 @@ await runDaemon({
       stack,
       exposeProcess: meters.expose,
       ownCertificate: async () => certificate,
+      namedCertificate: () => namedCertificate(certificate, namesOfHost(config.http)),
       onCertificate: coordinator.setCertificate,
       groupRequests,
       group:

@@ -7,14 +7,20 @@ import type { CoordinatorConfig } from '../config.ts';
 import { isLoopbackHost } from '../settings/host-setting.ts';
 import type { GroupRequests } from '../standby/group-requests.ts';
 import type { Store } from '../store/open-store.ts';
-import { type Certificate, namedCertificate, namesOfHost } from '../trust/certificate.ts';
+import type { PemPair } from '../trust/certificate.ts';
 import { type ApiOptions, buildApi } from './build-api.ts';
 import { recogniseByToken, recogniseLocal } from './callers.ts';
 import type { DashboardFile } from './dashboard-files.ts';
 import { type ApiGroup, openForwarding } from './group/open-forwarding.ts';
 import { listen, listenOnSocket } from './listen.ts';
 import { allowPlainOnLoopback, listenOnLoopback } from './loopback.ts';
-import { choosingByName, followCertificate, portCertificate, portUrl } from './port-certificate.ts';
+import {
+  choosingByName,
+  followCertificate,
+  type PortCertificate,
+  portCertificate,
+  portUrl,
+} from './port-certificate.ts';
 
 export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exposeProcess'> {
   readonly groupRequests?: GroupRequests;
@@ -23,7 +29,9 @@ export interface ApiEdges extends Pick<ApiOptions, 'coordination' | 'log' | 'exp
   readonly stack: ReleaseStack;
   readonly dashboard: readonly DashboardFile[];
   /** The coordinator's own certificate, for a port that other hosts can reach. */
-  readonly ownCertificate: () => Promise<Certificate>;
+  readonly ownCertificate: () => Promise<PortCertificate>;
+  /** One for the present names of the host, signed by that; null if it has them all. Servers know its fingerprint, so it never changes. */
+  readonly namedCertificate?: () => Promise<PemPair | null>;
   /** Receives the PEM of the configured certificate, and of each newer one; null while it is not usable. */
   readonly onCertificate: (pem: string | null) => void;
   /** Missing for a single coordinator. */
@@ -67,11 +75,10 @@ export async function openApi(config: CoordinatorConfig['http'], edges: ApiEdges
   stack.defer('the API on its socket', () => local.close());
   await listenOnSocket(local, config.socket);
 
-  // It keeps the names of its first start, because servers know its fingerprint.
   const named =
     certificate === null || config.tls !== undefined
       ? null
-      : await namedCertificate(await edges.ownCertificate(), namesOfHost(config)).catch((error: unknown) => {
+      : await edges.namedCertificate?.().catch((error: unknown) => {
           log.warn({ error }, 'the certificate of the API does not fit its host names');
           return null;
         });

@@ -136,7 +136,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'the window holds only what starts automatically',
     file: 'coordinator/core/execution/advance-step.ts',
-    find: " ?? waitForWindow(seen) ?? { kind: 'order' };",
+    find: " ?? windowWaitOf(state, step, plan, now) ?? { kind: 'order' };",
     replace: " ?? { kind: 'order' };",
     laws: ['window'],
     foundBy: { seed: 1, focus: 'work-outside-window' },

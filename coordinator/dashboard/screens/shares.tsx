@@ -1,3 +1,4 @@
+// All shares with their usage, and the form that creates one.
 import { shareFields } from '../../columns/shares.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo } from '../client/route.ts';

@@ -10,7 +10,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openApi } from '../../../coordinator/api/open-api.ts';
 import { type Answered, exchange, type Request } from '../../../coordinator/cli/exchange.ts';
 import type { CoordinatorConfig } from '../../../coordinator/config.ts';
-import { namedCertificate, ownCertificate } from '../../../coordinator/trust/certificate.ts';
+import { namedCertificate, namesOfHost, ownCertificate } from '../../../coordinator/trust/certificate.ts';
 import { ReleaseStack } from '../../../shared/runtime/release-stack.ts';
 import { freePort } from '../../support/bus/nats-server-process.ts';
 import { buildState } from '../../support/clusters/cluster-builder.ts';
@@ -31,7 +31,11 @@ async function open(settings: Partial<CoordinatorConfig['http']> & { host: strin
   const edges = { ...served, ...served.apiOptions, stack, dashboard: [], onCertificate() {} };
   await openApi(
     { port, names: [], socket: join(directory, 'api.sock'), ...settings },
-    { ...edges, ownCertificate: async () => certificate },
+    {
+      ...edges,
+      ownCertificate: async () => certificate,
+      namedCertificate: () => namedCertificate(certificate, namesOfHost({ names: [], ...settings })),
+    },
   );
 }
 

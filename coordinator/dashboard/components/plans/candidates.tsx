@@ -1,3 +1,4 @@
+// All slots considered, and why each was chosen or not.
 import type { Candidate } from '../../../../shared/model/plan/plan.ts';
 import { candidateFields, countCandidates, verdicts } from '../../../columns/plans.ts';
 import { Badge } from '../elements/badge.tsx';

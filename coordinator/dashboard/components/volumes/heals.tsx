@@ -1,3 +1,4 @@
+// The pending heals of a volume, with the repairs for those that waiting does not end. A volume without any has no such section.
 import { backlogFields, healFields } from '../../../columns/volumes.ts';
 import { questions } from '../../client/questions.ts';
 import { repairPlanFor } from '../../client/repairs.ts';

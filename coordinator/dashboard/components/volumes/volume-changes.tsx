@@ -1,3 +1,4 @@
+// The plans that an operator can request for a volume.
 import type { VolumeView } from '../../../api/views/volume-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { planFor, replacementFor } from '../../client/repairs.ts';
