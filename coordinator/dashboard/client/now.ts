@@ -14,11 +14,12 @@ export function coordinatorNow(): number {
 }
 
 const seconds = createRedraws();
-let _timer: ReturnType<typeof setInterval> | undefined;
+let isTicking = false;
 
 /** Returns the same, and redraws the component every second. All components share one timer, because a list may have hundreds. */
 export function useNow(): number {
-  _timer ??= setInterval(() => seconds.redraw(), 1_000);
+  if (!isTicking) setInterval(() => seconds.redraw(), 1_000);
+  isTicking = true;
   seconds.use();
   return coordinatorNow();
 }
