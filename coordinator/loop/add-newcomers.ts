@@ -8,14 +8,17 @@ import type { Store } from '../store/open-store.ts';
 import type { Coordination } from './coordination.ts';
 import type { Current } from './current.ts';
 
-/** Returns the task of a periodic job. A server must be outside at two turns, because an operator may be probing it by hand. */
+/** An operator may be probing the server by hand. It is also the rest between two attempts. */
+const patienceTurns = 15;
+
+/** Returns the task of a job that runs every second, so it sees servers that are in the pool only briefly. */
 export function createNewcomerAdder(edges: {
   look: () => Current | null;
   store: Pick<Store, 'loadMembership'>;
   declare: Coordination['declare'];
 }): () => void {
   const settled = new Set<ServerName>();
-  let waiting = new Set<ServerName>();
+  let waiting = new Map<ServerName, number>();
   let logged = '';
   return () => {
     const current = edges.look();
@@ -27,8 +30,8 @@ export function createNewcomerAdder(edges: {
     ])
       settled.add(name);
     const outside = cluster.servers.filter(({ name, role }) => role === 'server' && !settled.has(name));
-    const due = outside.filter(({ name }) => waiting.has(name));
-    waiting = new Set(outside.map(({ name }) => name));
+    waiting = new Map(outside.map(({ name }) => [name, (waiting.get(name) ?? 0) + 1]));
+    const due = outside.filter(({ name }) => (waiting.get(name) ?? 0) % patienceTurns === 0);
     if (due.length === 0) return;
     // `settled` does not outlast a restart.
     const joinedAt = new Map(

@@ -34,7 +34,7 @@ const missEveryMs = 1_000;
 const inquireEveryMs = 15_000;
 /** A maintenance or a replacement waits for the answer. */
 const askForLocksEveryMs = 1_000;
-const addNewcomersEveryMs = 10_000;
+const addNewcomersEveryMs = 1_000;
 
 interface JobEdges {
   live: Pick<LiveState, 'view'>;

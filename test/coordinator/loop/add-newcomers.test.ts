@@ -23,7 +23,7 @@ interface Case {
   readonly wasInPool?: true;
 }
 
-async function declaredAfterTurns({ change, spec, joinedAt = morning, wasInPool }: Case, turns = 2) {
+async function declaredAfterTurns({ change, spec, joinedAt = morning, wasInPool }: Case, turns = 15) {
   const coordinationOf = async (own?: Partial<ClusterSpec>) =>
     (await serveState(buildState({ ...cluster, ...own }, spec))).apiOptions.coordination;
   const { current, declare } = await coordinationOf(change);
@@ -40,8 +40,8 @@ async function declaredAfterTurns({ change, spec, joinedAt = morning, wasInPool 
   return current().state.declaration?.cluster.servers.map(({ name }) => name);
 }
 
-test('a new server with a slot is declared with the pool, at the second turn', async () => {
-  expect(await declaredAfterTurns({}, 1)).toBeUndefined();
+test('a new server with a slot is declared with the pool, after 15 turns', async () => {
+  expect(await declaredAfterTurns({}, 14)).toBeUndefined();
   expect((await declaredAfterTurns({}))?.sort()).toEqual([...pool, 'gluster3']);
 });
 
