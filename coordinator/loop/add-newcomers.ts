@@ -14,6 +14,8 @@ const patienceTurns = 15;
 /** Returns the task of a job that runs every second, so it sees servers that are in the pool only briefly. */
 export function createNewcomerAdder(edges: {
   look: () => Current | null;
+  /** The cluster, also while `look` has none. */
+  known: () => Current['cluster'];
   store: Pick<Store, 'loadMembership'>;
   declare: Coordination['declare'];
 }): () => void {
@@ -21,14 +23,11 @@ export function createNewcomerAdder(edges: {
   let waiting = new Map<ServerName, number>();
   let logged = '';
   return () => {
+    for (const { name } of edges.known().servers.filter(isInPool)) settled.add(name);
     const current = edges.look();
     if (current === null) return;
     const { state, cluster } = current;
-    for (const { name } of [
-      ...cluster.servers.filter(isInPool),
-      ...(state.declaration?.cluster.servers ?? []),
-    ])
-      settled.add(name);
+    for (const { name } of state.declaration?.cluster.servers ?? []) settled.add(name);
     const outside = cluster.servers.filter(({ name, role }) => role === 'server' && !settled.has(name));
     waiting = new Map(outside.map(({ name }) => [name, (waiting.get(name) ?? 0) + 1]));
     const due = outside.filter(({ name }) => (waiting.get(name) ?? 0) % patienceTurns === 0);

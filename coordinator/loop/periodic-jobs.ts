@@ -77,7 +77,7 @@ export function createPeriodicJobs(edges: JobEdges): Periodic[] {
     },
     {
       periodMs: addNewcomersEveryMs,
-      task: createNewcomerAdder(edges),
+      task: createNewcomerAdder({ ...edges, known: () => viewCluster(live.view(), clock.now()) }),
       failure: 'a new server was not added to the pool',
     },
     {

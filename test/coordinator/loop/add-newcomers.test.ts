@@ -32,7 +32,8 @@ async function declaredAfterTurns({ change, spec, joinedAt = morning, wasInPool 
     : [];
   const members = [{ server: 'gluster3', joinedAt }] as never;
   const add = createNewcomerAdder({
-    look: () => earlier.pop() ?? current(),
+    look: current,
+    known: () => (earlier.pop() ?? current()).cluster,
     store: { loadMembership: () => ({ tokens: [], members }) },
     declare,
   });
