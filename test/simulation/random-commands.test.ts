@@ -1,9 +1,10 @@
 // The declaration follows every command: after each of a random sequence, the export is true, and applying it changes nothing.
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
 import { serverNamed } from '../../coordinator/core/cluster/cluster.ts';
 import { openPlans } from '../../coordinator/core/cluster/plan-index.ts';
+import { noSuchServer } from '../../coordinator/core/cluster/unknown-names.ts';
 import type { ShareChange } from '../../coordinator/core/declared/change-shares.ts';
 import { compareWithReality } from '../../coordinator/core/declared/compare-with-reality.ts';
 import { declareDisks } from '../../coordinator/core/declared/declare-disks.ts';
@@ -154,6 +155,7 @@ async function runCommands(names: readonly CommandName[]): Promise<string[]> {
         await pass(15_000);
         void api().membership.retire(server, 'ann');
         await pass(15_000);
+        expect(noSuchServer(api().current(), server)).toContain('was retired at');
       }
       await expectSettled(api(), name);
       await expectSameStates(api());
@@ -229,6 +231,24 @@ test.each<CommandName[]>([
   ['apply', 'create home with two copies', 'add copies to home', 'policy films'],
 ])('%s, %s, %s', limit, async (...names) => {
   expect(await runCommands(names)).toEqual([]);
+});
+
+test('servers that join with slots enter the existing pool without a command', limit, async () => {
+  const servers = scenario.servers.map((server) => ({ ...server, disks }));
+  const { world, cluster, pass, until } = createScriptedWorld(
+    { ...scenario, servers },
+    'newcomers',
+    () => {},
+  );
+  onTestFinished(() => cluster.close());
+  void world.setUp();
+  await pass(20_000);
+  cluster.start();
+  const peers = (api: Coordination) =>
+    api.current().cluster.servers.map(({ gluster }) => gluster?.peers.length);
+  await until('one pool', (api) => peers(api).join() === '5,5,5,5,5,5', 1_000);
+  await pass(60_000);
+  await expectSettled(cluster.api()!.coordination, 'the join');
 });
 
 test('any sequence', limit, async () => {

@@ -2,10 +2,13 @@
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { formatDuration } from '../../../shared/lib/duration.ts';
-import type { Plan, PlanRecord } from '../../../shared/model/plan/plan.ts';
+import type { Plan, PlanRecord, StepProgress } from '../../../shared/model/plan/plan.ts';
 import { planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { movesFiles } from '../../../shared/model/plan/step.ts';
+import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
+import { foreseeWaits } from '../../core/execution/foresee-waits.ts';
+import { whyPaused } from '../../core/execution/pause-plan.ts';
 import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
-import { windowWaitOf } from '../../core/execution/window-wait.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing } from './standing.ts';
 
@@ -21,11 +24,14 @@ const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> =
   cancelled: 'quiet',
 };
 
-/** A plan is `waiting` while its next step has a reason not to begin, and `pausing` until its work has stopped. */
+/** A plan is `waiting` while it is held or its next step has a reason not to begin, and `pausing` until its work has stopped. */
 export function planStanding(record: PlanRecord, { state, cluster }: Seen): Standing {
   const { plan, status, steps, startedAt, endedAt, stop, message } = record;
-  const work = status === 'paused' ? unstoppedWork(state, cluster, record) : null;
-  if (work !== null) return standing('pausing', 'warning', { reason: work });
+  const hold = status === 'paused' || status === 'running' ? whyPaused(state, record) : null;
+  const work = hold === null ? null : unstoppedWork(state, cluster, record);
+  if (work !== null && status === 'paused') return standing('pausing', 'warning', { reason: work });
+  if (hold !== null && work === null && status === 'running')
+    return standing('waiting', 'quiet', { reason: hold });
   const at = steps.findIndex((step) => step.status !== 'done');
   const next = steps[at];
   if (status === 'running' && next?.status === 'waiting' && next.message !== null) {
@@ -34,6 +40,17 @@ export function planStanding(record: PlanRecord, { state, cluster }: Seen): Stan
   }
   const since = status === 'paused' ? null : (endedAt ?? stop?.beganAt ?? startedAt ?? plan.writtenAt);
   return standing(planWords[status], severities[status], { since, reason: message });
+}
+
+const stepSeverities = { waiting: 'quiet', done: 'good', failed: 'critical' } as const;
+
+/** A step is interrupted if its plan ended while it was in progress. */
+export function stepStanding({ status, message: reason }: StepProgress, { endedAt }: PlanRecord): Standing {
+  if (status !== 'ordered') return standing(status, stepSeverities[status], { reason });
+  if (endedAt === null) return standing('in progress', 'busy', { reason });
+  return standing('interrupted', 'quiet', {
+    reason: reason && `last report: ${reason.replace(' so far', '')}`,
+  });
 }
 
 /** Returns `adds 7.8 TiB with 3 bricks` or `moves about 144 GiB`. Null if the plan neither changes the size nor moves files. */
@@ -48,12 +65,8 @@ export function describeEffect({ before, after, balance }: Plan): string | null 
   return `${bytes > 0 ? 'adds' : 'removes'} ${formatBytes(Math.abs(bytes))}${means}`;
 }
 
-/** What `plan` would still wait for if it were approved now, one sentence each. */
-export function foreseeWaits(plan: Plan, { state, cluster }: Seen): string[] {
-  const waits = plan.steps.map((step) => windowWaitOf(state, step, plan, cluster.now)?.sentence);
-  return waits.flatMap((sentence, index) =>
-    sentence === undefined || waits.indexOf(sentence) < index
-      ? []
-      : `step ${index + 1} waits for ${sentence}`,
-  );
+/** What an approval accepts besides the risks: the waits of the plan, and what every move of files leaves possible. */
+export function caveatsOf(record: PlanRecord, { state, cluster }: Seen): string[] {
+  const waits = foreseeWaits(state, cluster, record).map((wait) => `After the approval, ${wait}.`);
+  return record.plan.steps.some(movesFiles) ? [...waits, riskOfMoves] : waits;
 }

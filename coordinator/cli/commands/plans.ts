@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../shared/lib/duration.ts';
 import { atTime } from '../../../shared/lib/time.ts';
-import { planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
+import { finerStatuses, planStatuses, planWords } from '../../../shared/model/plan/plan-statuses.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import { labelOf } from '../../columns/field.ts';
 import { growthOf, hasSizes, planFields } from '../../columns/plans.ts';
@@ -28,7 +28,7 @@ export function addPlanList(parent: MortarCommand, usage = 'plans [plan]'): void
   parent
     .listCommand(usage, 'List plans, or show one with its steps and events')
     .option('--volume <name>', 'Only this volume')
-    .option('--status <status>', `Only this status: ${planStatuses.join(', ')}`)
+    .option('--status <status>', `Only this status: ${[...planStatuses, ...finerStatuses].join(', ')}`)
     .watchAction(async (run, id: string | undefined, options: Wanted) => {
       if (id !== undefined) return await showPlan(run, id);
       const { volume } = options;
@@ -84,11 +84,6 @@ function describeStatus({ status, standing, stoppingSince }: PlanSummary): strin
     : labelOf(standing);
 }
 
-/** Returns what a plan will still wait for. */
-export function renderWaits(waits: readonly string[]): string {
-  return waits.map((wait) => `After the approval, ${printable(wait)}.\n`).join('');
-}
-
 function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
   if (approvedBy !== null) return `by ${approvedBy}`;
   if (status !== 'proposed') return 'no';
@@ -118,19 +113,19 @@ function renderPlan(plan: PlanView, width: number | null): string {
       { title: 'ACTION', isText: true },
       { title: 'MESSAGE', isText: true },
     ],
-    plan.steps.map(({ index, description, progress }) => [
+    plan.steps.map(({ index, description, progress, standing }) => [
       ordinal(index),
-      progress.status,
+      standing.word,
       String(progress.attempts),
       description,
-      progress.message ?? '-',
+      standing.reason ?? '-',
     ]),
     width,
   );
   const balance = plan.balance == null ? '' : `${renderBalance(plan.balance, width)}\n`;
   const tables = [...renderDetails(plan.details, width), steps].join('\n');
   const lines = (texts: readonly string[]): string => texts.map((text) => `${printable(text)}\n`).join('');
-  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks)}${renderWaits(plan.waits)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
+  return `${lines(head)}${renderStakes(plan.stakes)}${renderRisks(plan.risks, plan.caveats)}${lines(approval)}\n${balance}${tables}\n${renderJournal(plan, width)}`;
 }
 
 function renderJournal({ id, journal, writtenAt }: PlanView, width: number | null): string {
