@@ -63,8 +63,8 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
     const numbers = new Set(disks.map(({ number }) => number));
     for (const number of known.keys()) if (!numbers.has(number)) known.delete(number);
     const links = await linksByNumber(edges);
-    const uses = await readUses(edges);
     const dead = await edges.dead?.();
+    const uses = withoutDeadLines(await readUses(edges), dead);
     return mapAtMost(maxAtOnce, disks, async (device): Promise<SeenDisk> => {
       const own = new Set([device.number, ...device.partitions.map(({ number }) => number)]);
       const { isBlank, sentence } = await contentOf(device, uses, links.has(device.number), dead);
@@ -87,6 +87,12 @@ export function createInventory(edges: DiskEdges, oneAtATime: OneAtATime): () =>
       };
     });
   };
+}
+
+/** A new disk often gets the name by which fstab mounts the dead one. whyDeadDisk tells the two apart, and a release removes the line. */
+function withoutDeadLines(uses: Uses, dead: readonly DeadDisk[] = []): Uses {
+  const isDead = (where: string) => dead.some((disk) => disk.mountPoint === where && disk.devices.length > 0);
+  return { ...uses, fstab: uses.fstab.filter(({ where }) => !isDead(where)) };
 }
 
 /** LVM or ZFS can have hundreds of devices, which must not displace the disks. */

@@ -13,6 +13,8 @@ export function slotsOfServer(cluster: Cluster, server: string): readonly Cluste
   return slotsByServer(cluster).get(server) ?? [];
 }
 
+/** Also the place of a disk that a plan is swapping, which no list of slots has. */
 export function slotAt(cluster: Cluster, server: string, path: string): ClusterSlot | undefined {
-  return slotsOfServer(cluster, server).find(({ slot }) => slot.path === path);
+  const isMeant = (each: ClusterSlot): boolean => each.server === server && each.slot.path === path;
+  return slotsOfServer(cluster, server).find(isMeant) ?? cluster.swapPlaces.find(isMeant);
 }

@@ -167,6 +167,8 @@ export interface Cluster {
   /** The servers that may have more slots than these. */
   readonly serversWithUnknownSlots: ReadonlySet<string>;
   readonly volumes: readonly ClusterVolume[];
+  /** The mount points at which plans in progress swap a disk. They need not be slots. */
+  readonly swapPlaces: readonly ClusterSlot[];
   /** The servers that a plan in progress retires. They take no new bricks, or they could never leave the pool. */
   readonly retiring: ReadonlySet<string>;
 }

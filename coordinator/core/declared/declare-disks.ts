@@ -12,12 +12,13 @@ import {
 } from '../../../shared/model/declared/declared-cluster.ts';
 import { type DeclaredDisk, slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
+import type { StepOf } from '../../../shared/model/plan/step.ts';
 import { leastDiskBytes, type SeenDisk } from '../../../shared/model/report/disk.ts';
 import { mostSlots } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
-import { disksOf, freeDisks, slotsOn } from '../cluster/disks/server-disks.ts';
+import { disksOf, findDisk, freeDisks, slotsOn } from '../cluster/disks/server-disks.ts';
 import type { State } from '../cluster/state.ts';
 import { noSuchServer } from '../cluster/unknown-names.ts';
 import { listed } from '../cluster/wording.ts';
@@ -183,6 +184,24 @@ function chooseMount(
       why: `${listed(mountParents)} are in use; choose a mount point`,
     }
   );
+}
+
+/** `declared` with the disk that `step` has formatted instead of the one at its mount point; the same object if none is declared there. */
+export function withSwappedDisk(
+  declared: DeclaredCluster,
+  step: StepOf<'format-disk'>,
+  cluster: Cluster,
+): DeclaredCluster {
+  const machine = declared.servers.find(({ name }) => name === step.server);
+  const old = machine?.disks?.find(({ mount }) => mount === step.mountPoint);
+  if (machine === undefined || old === undefined) return declared;
+  const server = serverNamed(cluster, step.server);
+  const seen = server && findDisk(server, step);
+  const { device, serial, sizeBytes: size } = step;
+  const marks = seen ? marksOf(seen, server) : serial === null ? { device, size } : { serial };
+  const disk = { ...marks, mount: old.mount, ...(old.wsync !== undefined && { wsync: old.wsync }) };
+  const changed = { ...machine, disks: (machine.disks ?? []).map((each) => (each === old ? disk : each)) };
+  return { ...declared, servers: declared.servers.map((each) => (each === machine ? changed : each)) };
 }
 
 /** The most lasting way to identify `disk`: a kernel name can change at a reboot, and NVMe namespaces share a serial number. */

@@ -12,6 +12,7 @@ import { withNamedClients } from '../clients/describe-access.ts';
 import { optionsSetBy, setsAccess, withOptions } from '../clients/kept-access.ts';
 import { type Cluster, volumeById } from '../cluster/cluster.ts';
 import { requestedBy } from '../goals/plan-creation.ts';
+import { withSwappedDisk } from './declare-disks.ts';
 import { withPresentSize, withPresentType } from './export-volumes.ts';
 import { withoutServer } from './without-server.ts';
 
@@ -30,10 +31,12 @@ export function followSteps(
 function followStep(declaration: Declaration, plan: Plan, step: Step, real: Cluster): Declaration {
   const { goal } = plan;
   const { cluster, consents } = declaration;
-  if (goal.kind === 'retire' && step.kind === 'detach-peer') {
-    const rest = withoutServer(cluster, goal.server);
-    return rest === cluster ? declaration : { ...declaration, cluster: rest };
-  }
+  const withCluster = (next: typeof cluster) =>
+    next === cluster ? declaration : { ...declaration, cluster: next };
+  if (goal.kind === 'retire' && step.kind === 'detach-peer')
+    return withCluster(withoutServer(cluster, goal.server));
+  if (step.kind === 'format-disk' && step.isUndeclared)
+    return withCluster(withSwappedDisk(cluster, step, real));
   const subject = 'volume' in step ? step.volume : volumeOf(goal);
   const old = cluster.volumes.find(({ name }) => name === subject);
   const changed =

@@ -1,6 +1,7 @@
 // Pauses and resumes a plan. A paused plan gives no orders, but the result of an order in flight is still recorded. Its change may be half
 // done, so it prevents the same changes of its volumes as before (concurrent-plans.ts).
 
+import type { FindingName } from '../../../shared/model/findings/finding.ts';
 import type { Maintenance } from '../../../shared/model/maintenance.ts';
 import type { PlanId } from '../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -33,16 +34,20 @@ export function whyPaused({ intent }: State, record: PlanRecord): string | null 
   const { goal, steps } = record.plan;
   // Formatting a disk on another server is the only change that does not need the rest of the pool.
   const isApart = goal.kind === 'prepare-disk' && goal.server !== maintenance.server;
-  const isWanted = goal.kind === 'repair' && record.approvedBy !== 'policy' && bringsBack(maintenance, steps);
+  const isWanted =
+    goal.kind === 'repair' && record.approvedBy !== 'policy' && bringsBack(maintenance, goal, steps);
   return isApart || isWanted ? null : describeMaintenance(maintenance);
 }
 
 const startingSteps: ReadonlySet<Step['kind']> = new Set(['mount-disk', 'start-glusterd', 'force-start']);
 
-/** Whether `steps` only start what a server that was away lacks. Its maintenance waits for that. */
-export function bringsBack({ server, leftAt, doneAt }: Maintenance, steps: readonly Step[]): boolean {
-  return (
-    (leftAt ?? doneAt) !== null &&
-    steps.every((step) => step.server === server && startingSteps.has(step.kind))
-  );
+/** Whether a repair only starts what a server that was away lacks, or replaces its dead disk. Its maintenance waits for that. */
+export function bringsBack(
+  { server, leftAt, doneAt }: Maintenance,
+  { code, subject }: FindingName,
+  steps: readonly Step[],
+): boolean {
+  if ((leftAt ?? doneAt) === null) return false;
+  if (code === 'disk-failed') return subject.startsWith(`${server}:`);
+  return steps.every((step) => step.server === server && startingSteps.has(step.kind));
 }

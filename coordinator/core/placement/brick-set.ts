@@ -55,12 +55,17 @@ export function freeDirectory(
   number: number,
   planned: readonly string[] = [],
 ): AbsolutePath {
-  const entries = new Set(slot.slot.entries);
-  const bricks = new Set([...slot.bricks.map((brick) => brick.path), ...planned]);
   const root = slot.slot.path === '/' ? '' : slot.slot.path;
+  // A new disk lacks the directories of the bricks that it replaces, and Gluster refuses a brick around another one.
+  const taken = new Set([
+    ...(slot.slot.entries ?? []),
+    ...[...slot.bricks.map((brick) => brick.path), ...planned]
+      .filter((path) => path.startsWith(`${root}/`))
+      .map((path) => path.slice(root.length + 1).split('/')[0]),
+  ]);
   const name = volume.length > 100 ? `${volume.slice(0, 60)}${volume.slice(-40)}` : volume;
   let n = number;
   // Terminates, because the number of taken names is finite.
-  while (entries.has(`${name}-${n}`) || bricks.has(`${root}/${name}-${n}`)) n += 1;
+  while (taken.has(`${name}-${n}`)) n += 1;
   return `${root}/${name}-${n}` as AbsolutePath;
 }

@@ -8,6 +8,7 @@ import { brickKey } from '../cluster/brick-up.ts';
 import type { Cluster, ClusterVolume } from '../cluster/cluster.ts';
 import { type ClusterServer, serverNamed } from '../cluster/cluster.ts';
 import { offeredDisks } from '../cluster/disks/disk-supply.ts';
+import { swapPlace } from '../cluster/disks/swap-place.ts';
 import { openPlans } from '../cluster/plan-index.ts';
 import { uncheckedBricks } from '../cluster/scrubs.ts';
 import { promisesAmong } from '../cluster/space/share-promises.ts';
@@ -63,9 +64,20 @@ export function viewCluster(state: State, now: number): Cluster {
       unknown ??= findUnknownSlots(state, servers);
       return unknown;
     },
+    swapPlaces: swapPlaces(state, servers),
     retiring: retiringServers(state),
     volumes: state.shares.length === 0 ? volumes : withPromises(volumes, state.shares),
   };
+}
+
+function swapPlaces(state: State, servers: readonly ClusterServer[]): Cluster['swapPlaces'] {
+  return openPlans(state)
+    .flatMap(({ status, plan }) => (isUnderWay(status) && plan.goal.kind === 'repair' ? plan.steps : []))
+    .flatMap((step) => {
+      if (step.kind !== 'format-disk' || !step.isUndeclared) return [];
+      const server = serverNamed({ servers }, step.server);
+      return server === undefined ? [] : swapPlace(server, step.mountPoint);
+    });
 }
 
 function retiringServers(state: State): ReadonlySet<string> {

@@ -22,7 +22,7 @@ export type OfferedSlot = Static<typeof OfferedSlot>;
 /** More than a server has disks. */
 export const mostSlots = 256;
 
-const validPlainPath = Compile(PlainPath);
+export const validPlainPath = Compile(PlainPath);
 
 /**
  * Merges `own` with the slots in `declared` that do not conflict with it, up to the maximum in a report. The server's own file takes

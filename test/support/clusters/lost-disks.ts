@@ -45,3 +45,8 @@ export function reportingLost(
     inventory: section([{ ...blank, isBlank: true, sentence: 'it is blank', ...other }]),
   }));
 }
+
+/** The disks of gluster3 were set up by hand. */
+export const withoutSlots = onServer('gluster3', () => ({
+  slots: { kind: 'seen', seenAt: morning, value: [] },
+}));

@@ -53,8 +53,7 @@ export const formatDisk: Verb<'format-disk'> = {
 
 async function findPermitted(step: FormatDisk, disks: DiskEdges): Promise<DeclaredDisk | null> {
   const { mountPoint, isUndeclared } = step;
-  if (!isUndeclared || disks.declared().some((disk) => disk.mountPoint === mountPoint))
-    return findDeclared(step, disks);
+  if (!isUndeclared) return findDeclared(step, disks);
   const isPlain = [mountPoint, step.device].every((path) => Value.Check(PlainPath, path));
   return isPlain && (await isThere(disks.filesystem, vacancyPath(mountPoint, disks.unitDirectory)))
     ? step

@@ -1,17 +1,24 @@
 // Finds the blank disk that takes the place of a dead one, and shows the cluster as it will be once a disk is formatted.
 
+import { sortedByText } from '../../../../shared/lib/compare-text.ts';
+import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rules.ts';
 import type { AbsolutePath } from '../../../../shared/model/names.ts';
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
+import { validPlainPath } from '../../../../shared/model/report/offered-slot.ts';
 import { isBlankDisk } from '../../../../shared/model/report/slot.ts';
 import { type Cluster, type ClusterSlot, serverNamed } from '../../cluster/cluster.ts';
 import { slotAt } from '../../cluster/cluster-index.ts';
 import { filesystemToBe } from '../../cluster/disks/blank-disk.ts';
+import { offeredDisks } from '../../cluster/disks/disk-supply.ts';
 import { whyFormerDisk } from '../../cluster/disks/former-disks.ts';
 import type { DiskWithBricks } from '../../cluster/disks/lost-disks.ts';
 import { findDisk, freeDisks } from '../../cluster/disks/server-disks.ts';
+import { swapPlace } from '../../cluster/disks/swap-place.ts';
+import type { State } from '../../cluster/state.ts';
 import { listed } from '../../cluster/wording.ts';
 import { formatStep } from '../../plans/write-plan.ts';
+import type { RepairContext } from './repair.ts';
 
 export type FormatDisk = StepOf<'format-disk'>;
 
@@ -39,12 +46,14 @@ export function possibleSuccessors({ server }: DiskWithBricks, cluster: Cluster)
 export function namedSuccessor(
   disk: DiskWithBricks,
   device: AbsolutePath,
-  cluster: Cluster,
+  { state, cluster }: Pick<RepairContext, 'state' | 'cluster'>,
 ): FormatDisk | { refusal: string } {
   const { server, mountPoint, subject } = disk;
-  const slot = slotAt(cluster, server.name, mountPoint)?.slot;
-  if (slot === undefined)
-    return { refusal: `${subject} is not a slot: first add ${mountPoint} to the slots of ${server.name}` };
+  const noPlace = whyNotInPlace(disk, state);
+  if (noPlace !== null)
+    return {
+      refusal: `no new disk can be mounted on ${subject}: ${noPlace}. Add it with mortar disk add, and choose its slot with --onto`,
+    };
   const found = findDisk(server, { device, serial: null });
   const free = possibleSuccessors(disk, cluster);
   if (found === undefined) {
@@ -54,16 +63,15 @@ export function namedSuccessor(
   const former = whyFormerDisk(cluster, { server: server.name, device, serial: null });
   if (former !== null) return { refusal: former };
   if (found.isBlank !== true) return { refusal: `Mortar formats only blank disks, and ${found.sentence}` };
-  if (slot.disk !== undefined) {
-    const declared = declaredSuccessor(disk, cluster);
-    if (declared !== null && findDisk(server, declared) === found) return declared;
-    return {
-      refusal: `another disk is declared for ${subject}: declare ${device} instead, in cluster.toml or agent.toml, and repeat the repair`,
-    };
-  }
+  const declared = declaredSuccessor(disk, cluster);
+  if (declared !== null)
+    return findDisk(server, declared) === found
+      ? declared
+      : { refusal: `another disk is declared for ${subject}, and is blank: use ${declared.device}` };
+  if (found.smart?.health === 'failing') return { refusal: `${device} fails its SMART check` };
   if (!free.includes(found))
     return { refusal: `${device} is declared for another slot: choose that slot with --onto` };
-  const marks = { device, sizeBytes: found.sizeBytes, serial: found.serials[0] ?? null };
+  const marks = { device: found.device, sizeBytes: found.sizeBytes, serial: found.serials[0] ?? null };
   return {
     kind: 'format-disk',
     server: server.name,
@@ -74,20 +82,29 @@ export function namedSuccessor(
   };
 }
 
+/** The agent would refuse these only after the approval, or after the release of the old disk. */
+function whyNotInPlace({ server, mountPoint }: DiskWithBricks, state: State): string | null {
+  if (offeredDisks(state).some((each) => each.server === server.name && each.mountPoint === mountPoint))
+    return 'it belongs to a disk of the disk provider';
+  if (!validPlainPath.Check(mountPoint)) return 'its path may have only letters, digits and . _ + @ -';
+  return whyNoPlaceForBricks(mountPoint);
+}
+
 /** `cluster` with an empty filesystem in the slot of `step`. Unlike a blank disk, that can take several bricks. */
 export function afterFormat(cluster: Cluster, step: FormatDisk): Cluster {
-  const old = slotAt(cluster, step.server, step.mountPoint);
+  const server = serverNamed(cluster, step.server);
+  const old = slotAt(cluster, step.server, step.mountPoint) ?? (server && swapPlace(server, step.mountPoint));
   if (old === undefined) return cluster;
   const { isHanging: _, ...rest } = old;
   // No real device has the number 0:0.
   const deviceNumber = old.slot.disk?.deviceNumber ?? '0:0';
   const slot = { ...old.slot, problem: null, entries: [], disk: null };
-  const server = serverNamed(cluster, step.server);
   const sectorBytes = (server && findDisk(server, step))?.sectorBytes ?? old.slot.disk?.sectorBytes;
   const filesystem = filesystemToBe({
     ...slot,
     disk: { ...step, state: 'blank', sentence: '', deviceNumber, ...(sectorBytes && { sectorBytes }) },
   });
   const formatted: ClusterSlot = { ...rest, slot, filesystem };
-  return { ...cluster, slots: cluster.slots.map((each) => (each === old ? formatted : each)) };
+  const slots = [...cluster.slots.filter((each) => each !== old), formatted];
+  return { ...cluster, slots: sortedByText(slots, (each) => `${each.server} ${each.slot.path}`) };
 }

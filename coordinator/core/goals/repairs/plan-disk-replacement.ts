@@ -4,6 +4,7 @@ import { whyNoPlaceForBricks } from '../../../../shared/model/declared/mount-rul
 import type { Target } from '../../../../shared/model/plan/space-goals.ts';
 import type { Step, StepOf } from '../../../../shared/model/plan/step.ts';
 import { brickSpec, type Cluster } from '../../cluster/cluster.ts';
+import { slotAt } from '../../cluster/cluster-index.ts';
 import { isStillAttached } from '../../cluster/disks/former-disks.ts';
 import { type BrickOfDisk, type DiskWithBricks, lostDisks } from '../../cluster/disks/lost-disks.ts';
 import type { State } from '../../cluster/state.ts';
@@ -34,7 +35,7 @@ export function planDiskReplacement(context: RepairContext): Draft | NoDraft {
   const isInPlace = onto === undefined || (onto.server === disk.server.name && onto.slot === disk.mountPoint);
   if (!isInPlace && device !== undefined) return { refusal: 'use either --device or --onto', offers };
   const successor =
-    device === undefined ? declaredSuccessor(disk, cluster) : namedSuccessor(disk, device, cluster);
+    device === undefined ? declaredSuccessor(disk, cluster) : namedSuccessor(disk, device, context);
   if (successor !== null && 'refusal' in successor) return { ...successor, offers };
   return { ...draftWith(isInPlace ? successor : null, disk, context), offers };
 }
@@ -72,7 +73,7 @@ function draftWith(
   if (last === undefined) {
     const hint = isStillAttached(disk)
       ? 'The old disk is still attached, and is never formatted: unlock it, or repair its filesystem with xfs_repair. Otherwise offer another slot'
-      : `For a new disk in ${server}, declare it for ${mountPoint}, or name it with --device`;
+      : `For a new disk in ${server}, name it with --device`;
     return {
       refusal: [...left.slice(0, 3), ...(successor === null && moves.length > 0 ? [hint] : [])].join('. '),
       candidates,
@@ -93,6 +94,7 @@ function draftWith(
         ? []
         : [
             `${successor.device} is formatted, and takes the place of the dead disk, whose content is not changed`,
+            ...noteOnDeclaration(successor, context),
           ]),
       ...new Set(placed.flatMap(({ reasons }) => reasons.slice(1))),
       ...left,
@@ -114,6 +116,18 @@ function draftWith(
     after: spaceWith(formatted, volumes, moving),
     placement: { ...last.placement, candidates },
   };
+}
+
+/** The stored declaration follows the plan (declared/follow-steps.ts), but no file does. */
+function noteOnDeclaration(step: FormatDisk, { state, cluster }: RepairContext): string[] {
+  const { server, mountPoint, isUndeclared } = step;
+  if (!isUndeclared || slotAt(cluster, server, mountPoint)?.slot.disk === undefined) return [];
+  const disks = state.declaration?.cluster.servers.find(({ name }) => name === server)?.disks;
+  return disks?.some(({ mount }) => mount === mountPoint)
+    ? [
+        'the new disk is declared instead of the old one; if you keep a cluster.toml, update it with mortar export',
+      ]
+    : [`/etc/mortar/agent.toml of ${server} still names the old disk: remove the key disk from that slot`];
 }
 
 /** A plan that may start by policy restores the copies, and leaves out a release that needs a choice. */

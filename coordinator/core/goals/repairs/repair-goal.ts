@@ -141,7 +141,7 @@ function obstaclesOf(
     ...closedPoolGates(question, ['not-frozen', 'no-plan-running']),
     ...(intent.maintenance === undefined ||
     draft.steps.every(hasOwnLane) ||
-    (!isUnasked && bringsBack(intent.maintenance, draft.steps))
+    (!isUnasked && bringsBack(intent.maintenance, finding, draft.steps))
       ? []
       : [describeMaintenance(intent.maintenance)]),
     ...[whyStepsAwaitUpgrade(cluster, draft.steps) ?? []].flat(),

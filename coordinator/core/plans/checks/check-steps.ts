@@ -84,7 +84,7 @@ function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
     made.add(spec);
     if (!wanted.has(spec))
       violations.push(broken('form', `${spec} is made, and no brick of the plan is there`));
-    violations.push(...checkMountPoint(step, cluster));
+    violations.push(...checkMountPoint(step, steps, cluster));
   }
   const unmade = [...wanted].filter((spec) => !made.has(spec));
   return [...violations, ...unmade.map((spec) => broken('form', `no step makes ${spec}`))];
@@ -92,10 +92,19 @@ function checkDirectories({ steps }: Plan, cluster: Cluster): Violation[] {
 
 function checkMountPoint(
   { server, path, mountPoint }: StepOf<'make-brick-directory'>,
+  steps: Plan['steps'],
   cluster: Cluster,
 ): Violation[] {
   const spec = brickSpec({ host: server, path });
-  const seen = slotAt(cluster, server, slotPathOf(path))?.slot.mountPoint;
+  const directory = slotPathOf(path);
+  const isSwapped = steps.some(
+    (step) =>
+      step.kind === 'format-disk' &&
+      step.isUndeclared &&
+      step.server === server &&
+      step.mountPoint === directory,
+  );
+  const seen = isSwapped ? directory : slotAt(cluster, server, directory)?.slot.mountPoint;
   if (seen === undefined) return [broken(6, `${spec} does not lie directly in a slot`)];
   return brokenIf(seen !== mountPoint, 'form', `${spec} lies below ${seen}, and the step says ${mountPoint}`);
 }

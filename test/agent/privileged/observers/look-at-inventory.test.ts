@@ -1,9 +1,9 @@
 // What is reported of undeclared disks: real loop devices with real signatures, and how often they are read.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
+import { type DeadDisk, systemDisks } from '../../../../agent/privileged/disks/disk-edges.ts';
 import { readMounts } from '../../../../agent/privileged/host/read-mounts.ts';
 import { chooseDisks, createInventory } from '../../../../agent/privileged/observers/look-at-inventory.ts';
 import type { SeenDisk } from '../../../../shared/model/report/disk.ts';
@@ -20,16 +20,19 @@ describe.skipIf(!canMakeLoopDisks())('the inventory', () => {
   let disk: LoopDisk;
   /** How often the disk was read. */
   let reads: number;
+  let dead: DeadDisk[];
   let look: () => Promise<SeenDisk[]>;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'mortar-inventory-'));
     disk = makeLoopDisk(sizeBytes);
     run('ln', '-s', disk.device, join(root, 'scsi-ACME'));
     reads = 0;
+    dead = [];
     look = createInventory(
       {
         ...{ ...systemDisks, procDirectory: '/proc', fstabPath: join(root, 'fstab'), byIdDirectory: root },
         declared: () => [],
+        dead: async () => dead,
         filesystem: systemFilesystem,
         readMounts: () => readMounts(systemFilesystem),
         runCommand: ((command) => {
@@ -80,6 +83,18 @@ describe.skipIf(!canMakeLoopDisks())('the inventory', () => {
     } finally {
       broken.close();
     }
+  });
+
+  test('ignores the line of a dead disk in fstab, but not that it may be that disk', async () => {
+    writeFileSync(join(root, 'fstab'), `${disk.device} /data xfs defaults 0 0\n`);
+    expect(await own()).toMatchObject({ isBlank: false, sentence: expect.stringContaining('fstab') });
+    const deadAs = (device: string) => [
+      { mountPoint: '/data', uuid: null, devices: [{ device, serial: null }] },
+    ];
+    dead = deadAs('/dev/sdzz');
+    expect(await own()).toMatchObject({ isBlank: true });
+    dead = deadAs(disk.device);
+    expect(await own()).toMatchObject({ isBlank: false, sentence: expect.stringContaining('xfs_repair') });
   });
 
   test('says who uses a disk, without reading it', async () => {

@@ -8,6 +8,7 @@ import { readMounts } from '../../../../../agent/privileged/host/read-mounts.ts'
 import type { VerbEdges } from '../../../../../agent/privileged/orders/table.ts';
 import { formatDisk } from '../../../../../agent/privileged/work/slots/format-disk.ts';
 import type { AbsolutePath } from '../../../../../shared/model/names.ts';
+import { vacancyPath } from '../../../../../shared/model/report/lost-disk.ts';
 import { systemFilesystem } from '../../../../../shared/runtime/filesystem.ts';
 import { runCommand } from '../../../../../shared/runtime/run-command.ts';
 import { canMakeLoopDisks, type LoopDisk, makeLoopDisk, run } from '../../disks/loop-disk.ts';
@@ -64,6 +65,21 @@ describe.skipIf(!canMakeLoopDisks())('a blank disk is not formatted', () => {
     expect(changes).toEqual([]);
     await formatWith('5b6dd2fa-7c2a-4f35-9a3c-1d0f5e2f0a01');
     expect(changes).not.toEqual([]);
+  });
+
+  test('instead of a declared one, until that is released', async () => {
+    const { mountPoint } = declared();
+    disks = { ...disks, declared: () => [{ ...declared(), device: null, serial: 'dead' }] };
+    const swap = () =>
+      formatDisk.apply(
+        { kind: 'format-disk', server: self, ...declared(), hasPartition: false, isUndeclared: true },
+        { disks } as VerbEdges,
+      );
+    expect(await swap()).toMatchObject({ kind: 'refused' });
+    expect(changes).toEqual([]);
+    writeFileSync(vacancyPath(mountPoint, root), '');
+    await swap();
+    expect(changes).toEqual(['/usr/sbin/mkfs.xfs']);
   });
 
   test('while a program writes to it, such as a burn-in test', async () => {
