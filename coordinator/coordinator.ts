@@ -76,6 +76,7 @@ export function createCoordinator(edges: CoordinatorEdges) {
     ...edges,
     standby: leadership && { group: leadership.group, hosts, lostAt: term.lostAt },
     leftOut: () => [...intents.leftOut, ...notifier.unread()],
+    tokens: () => store.tokens.all(),
     unconfirmed: (): readonly string[] => membership.unconfirmed(),
     onChange: () => activation.activate(),
   });

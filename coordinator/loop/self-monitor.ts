@@ -22,6 +22,7 @@ export function createSelfMonitor(edges: {
   clock: Clock;
   log: Log;
   leftOut: () => OwnCondition['leftOut'];
+  tokens?: () => NonNullable<OwnCondition['tokens']>;
   unconfirmed?: () => readonly string[];
   authority?: { readonly place: { readonly host: string } };
   onChange: () => void;
@@ -77,6 +78,7 @@ export function createSelfMonitor(edges: {
         ...stored,
         certificate,
         ...(otherGroupAt !== undefined && { otherGroupAt }),
+        ...(edges.tokens && { tokens: edges.tokens() }),
         ...(edges.unconfirmed && { unconfirmed: edges.unconfirmed() }),
         ...(edges.authority && { host: edges.authority.place.host }),
         ...(standby && { group: standby.group(), groupHosts: standby.hosts() }),

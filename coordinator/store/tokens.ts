@@ -61,11 +61,13 @@ export function tokensIn(database: Database) {
 
   // A cache, because each request looks up a token. Changes of other coordinators also arrive through `add` and `remove`.
   const found = new Map<string, StoredToken>();
+  let all: readonly Token[] | undefined;
 
   return {
     /** Throws MortarError('conflict') if there are already a thousand, not counting those that expired long ago. */
     add(token: StoredToken): void {
       found.clear();
+      all = undefined;
       add.immediate(token);
     },
     /** Returns the same object until a token is added or removed. */
@@ -76,9 +78,15 @@ export function tokensIn(database: Database) {
     },
     /** All tokens, including recently expired ones, by name. */
     list: (now: number): Token[] => list.all(now - listedExpiredMs),
+    /** All tokens, by name. Returns the same list until one is added or removed. */
+    all(): readonly Token[] {
+      all ??= list.all(0);
+      return all;
+    },
     /** Revokes a token at once. Returns it, or null if there is none. */
     remove(id: string): Token | null {
       found.delete(id);
+      all = undefined;
       return remove.get(id) ?? null;
     },
   };

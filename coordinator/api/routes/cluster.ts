@@ -15,7 +15,7 @@ import { refuseUnknownPlaces } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
-import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
+import { PolicyWarning, viewChangeWarning } from '../views/policy-warning.ts';
 
 /** Accepts a response unchanged. `changedAt`, `isRestored`, `maintenance`, `retired` and `warning` are ignored. */
 const ClusterBody = Strict({
@@ -61,7 +61,10 @@ export function addClusterRoutes(api: Api, coordination: Coordination) {
     const { defaults, isFrozen, freezeReason } = present();
     const after = coordination.setCluster(wanted, askerOf(request));
     request.changes = changedSettings({ defaults, isFrozen, freezeReason }, wanted);
-    return { ...withVersion(reply, after), ...viewWarning(after.defaults, null) };
+    return {
+      ...withVersion(reply, after),
+      ...viewChangeWarning(defaults, after.defaults, null, coordination.current()),
+    };
   }
 
   return [

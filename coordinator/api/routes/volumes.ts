@@ -21,7 +21,7 @@ import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { outOfSpaceAt } from '../views/forecast-view.ts';
 import { isLike, keyOfParts, nameKey, Page, pageQuery, paginate, passes, searchText } from '../views/page.ts';
 import { risksOfPolicy } from '../views/policy-preview-view.ts';
-import { PolicyWarning, viewWarning } from '../views/policy-warning.ts';
+import { PolicyWarning, viewChangeWarning } from '../views/policy-warning.ts';
 import { isFull } from '../views/volume-standing.ts';
 import {
   decisionOn,
@@ -62,7 +62,7 @@ export function addVolumeRoutes(api: Api, coordination: Coordination) {
     coordination.setPolicy(before.volume, own, askerOf(request));
     request.changes = changedSettings(before.policy, policy);
     const after = withVersion(reply, { volume: before.volume, policy, isDefault: own === null });
-    return { ...after, ...viewWarning(policy, before.volume) };
+    return { ...after, ...viewChangeWarning(before.policy, policy, before.volume, coordination.current()) };
   }
 
   return [

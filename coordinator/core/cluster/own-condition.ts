@@ -40,6 +40,15 @@ export interface OwnDisk {
 }
 
 /** Times are ms since 1970. */
+export interface TokenLife {
+  readonly id: string;
+  readonly name: string;
+  readonly role: string;
+  readonly createdAt: number;
+  readonly expiresAt: number;
+}
+
+/** Times are ms since 1970. */
 export interface OwnCondition {
   /** Since when the bus is connected or disconnected. */
   readonly bus: { readonly isThere: boolean; readonly since: number };
@@ -52,6 +61,8 @@ export interface OwnCondition {
   readonly cacheProblem: string | null;
   /** The validity of the operator's certificate for the API; null without one. */
   readonly certificate: { readonly from: number; readonly until: number } | 'unusable' | null;
+  /** The API tokens, including expired ones. */
+  readonly tokens?: readonly TokenLife[];
   /** When a working group of this cluster last called this single coordinator as one of its members. */
   readonly otherGroupAt?: number;
   /** The servers that stay off the bus after a restore. */

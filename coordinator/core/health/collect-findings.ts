@@ -17,6 +17,7 @@ import { markExpected } from './expected-findings.ts';
 import { accessFindings } from './findings/access-findings.ts';
 import { accountFindings } from './findings/account-findings.ts';
 import { aclFindings } from './findings/acl-findings.ts';
+import { autoFindings } from './findings/auto-findings.ts';
 import { subvolumeFindings } from './findings/brick-findings.ts';
 import { configurationFindings } from './findings/configuration-findings.ts';
 import { crashFindings, untilHeardAgain } from './findings/crash-findings.ts';
@@ -82,6 +83,7 @@ export function collectFindings(
     ...redundancyFindings(state, cluster),
     ...crashFindings(state, cluster),
     ...volumeFindings(state, cluster, conclusions),
+    ...autoFindings(state, cluster),
     ...clientFindings(state, cluster),
     ...replicationFindings(cluster),
     ...snapshotFindings(state, cluster),

@@ -27,6 +27,8 @@ type Placeholder =
   | 'PLAN'
   | 'NAME'
   | 'NUMBER'
+  | 'ROLE'
+  | 'TOKEN'
   | 'TARGET';
 
 /** One word of a command, or a list of several. */

@@ -15,7 +15,12 @@ test.each([
     runMortar(['policy', ...(volume === null ? [] : [volume]), '--set', ...args], { url });
   const send = (method: string, path: string, body: string) =>
     fetch(url + path, { method, body, headers: { 'content-type': 'application/json' } });
-  expect(await set('mode=auto', 'limits.maxBricks=12')).toMatchObject({ code: 0, stderr: '' });
+  expect(await set('mode=auto', 'limits.maxBricks=12')).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(
+      /^mortar: warning: mode=auto is set for vol1, but there is no notification target\. [^\n]+ required\.\n$/,
+    ),
+  });
 
   const preview = await send(
     'POST',

@@ -1,4 +1,4 @@
-// Findings about the coordinator itself: its bus, its disk, its notifications, and database rows that it cannot read.
+// Findings about the coordinator itself: its bus, its disk, its notifications, its tokens, and database rows that it cannot read.
 import { formatBytes } from '../../../../shared/lib/bytes.ts';
 import { isDueForRenewal } from '../../../../shared/lib/due-for-renewal.ts';
 import { formatDuration } from '../../../../shared/lib/duration.ts';
@@ -20,6 +20,11 @@ const slowMs = 1_000;
 /** Certificates are usually renewed a month before they expire. */
 const soonMs = 7 * dayMs;
 
+/** Enough to outlast a holiday. */
+const tokenNoticeMs = 14 * dayMs;
+/** A token with a shorter life is meant to expire. An expired one is named for this long. */
+const briefTokenMs = 7 * dayMs;
+
 /** The findings about the coordinator, its group and its notification targets. */
 export function coordinatorFindings(state: State, now: number): Finding[] {
   return [
@@ -27,6 +32,7 @@ export function coordinatorFindings(state: State, now: number): Finding[] {
     ...(state.own.group === undefined ? [] : groupFindings(state.own.group)),
     ...findSecondLeader(state.own.otherGroupAt, now),
     ...findStuckTargets(state),
+    ...findExpiringTokens(state.own, now),
   ];
 }
 
@@ -118,6 +124,21 @@ function findLeftOut({ kind, name, problem, instead }: LeftOut, state: State, no
   const isKept = kind === 'mute' || kind === 'plan' || kind === 'proposal' || kind === 'provided-disk';
   const details = isKept ? { as: 'kept-row', NAME: about } : {};
   return [makeFinding('stored-row-unknown', about, sentence, details)];
+}
+
+/** Of the tokens with one name, only the last to expire counts: the others were renewed. */
+function findExpiringTokens({ tokens = [] }: OwnCondition, now: number): Finding[] {
+  const lasting = tokens.filter(
+    ({ createdAt, expiresAt }) => expiresAt - createdAt > briefTokenMs && now < expiresAt + briefTokenMs,
+  );
+  return [...Map.groupBy(lasting, ({ name }) => name)].flatMap(([name, namesakes]) => {
+    const { id, role, createdAt, expiresAt } = namesakes.reduce((a, b) =>
+      b.expiresAt > a.expiresAt ? b : a,
+    );
+    if (!isDueForRenewal({ from: createdAt, until: expiresAt }, now, tokenNoticeMs)) return [];
+    const sentence = `the API token of ${name} ${now < expiresAt ? 'expires' : 'expired'} at ${atTime(expiresAt)}`;
+    return makeFinding('token-expires', name, sentence, { ROLE: role, TOKEN: id });
+  });
 }
 
 function findStuckTargets({ notified }: State): Finding[] {

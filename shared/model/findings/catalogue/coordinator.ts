@@ -122,6 +122,21 @@ export const aboutCoordinator = {
     on: 'the coordinator host',
     command: 'journalctl -u mortar-coordinator',
   },
+  'token-expires': {
+    severity: 'warning',
+    cause:
+      'API tokens have a limited lifetime, 90 days by default. Requests with an expired one are refused.',
+    remedy:
+      'If the token is no longer used: mortar token revoke TOKEN. Otherwise create a new one with the same name, and give it to the person or program that uses it.',
+    command: 'mortar token create SUBJECT --role ROLE',
+  },
+  'auto-without-target': {
+    severity: 'info',
+    cause:
+      'Without a notification target, Mortar cannot tell you that an expansion is needed but impossible, or has failed.',
+    remedy:
+      'Add a webhook or an email target with mortar notify add. If you get alerts through Prometheus or Nagios, no action is required.',
+  },
   'stored-row-unknown': {
     severity: 'warning',
     cause: otherVersion,

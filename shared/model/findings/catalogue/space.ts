@@ -265,6 +265,13 @@ export const aboutSpace = {
     ...withoutSlots,
     cases: { unbalanced: withRebalance(withoutSlots), 'blank-disks': withBlankDisks },
   },
+  'auto-without-slots': {
+    severity: 'info',
+    cause: 'An expansion adds a whole subvolume, whose bricks each need a free slot on another server.',
+    remedy:
+      'Attach blank disks and add them as slots before the volume fills up. To list the disks: mortar disks.',
+    actions: ['show-disks'],
+  },
   'limit-reached': {
     severity: 'warning',
     ...atLimit,

@@ -116,6 +116,22 @@ export const ownCases: typeof findingCases = [
     ],
   ],
   [
+    'a token that was not renewed',
+    () =>
+      foundWith({
+        tokens: [
+          {
+            id: 'a1',
+            name: 'nagios',
+            role: 'viewer',
+            createdAt: morning - 84 * dayMs,
+            expiresAt: morning + 6 * dayMs,
+          },
+        ],
+      }),
+    [[...silent], ['token-expires', 'nagios', 'the API token of nagios expires at 2026-11-27 10:00:00Z']],
+  ],
+  [
     'a certificate that cannot be read',
     () => foundWith({ certificate: 'unusable' }),
     [

@@ -1,17 +1,47 @@
 // What each finding about moving files, or leaving them where they are, follows from.
 
 import type { Layer } from '../../../../shared/model/report/layer.ts';
-import { autoBalance, autoPolicy, buildState, GiB } from '../../../support/clusters/cluster-builder.ts';
+import {
+  alikeServers,
+  autoBalance,
+  autoPolicy,
+  buildState,
+  GiB,
+} from '../../../support/clusters/cluster-builder.ts';
 import { uneven } from '../../../support/plans/decided-growth.ts';
 import { stateOf } from '../../../support/reports/waste-counts.ts';
 import { bricks } from './cause-states.ts';
 import { clusterWith, type findingCases, found } from './finding-cases.ts';
 
+const noTarget: [string, string, string] = [
+  'auto-without-target',
+  'coordinator',
+  'mode=auto is set for vol1, but there is no notification target',
+];
+
 export const policyCases: typeof findingCases = [
   [
     'a policy that moves files without approval',
     () => found(buildState(clusterWith(), { policies: { vol1: { ...autoPolicy, balance: autoBalance } } })),
-    [['moves-unattended', 'vol1', 'files of vol1 can be moved without approval (balance.mode=auto)']],
+    [
+      ['moves-unattended', 'vol1', 'files of vol1 can be moved without approval (balance.mode=auto)'],
+      noTarget,
+    ],
+  ],
+  [
+    'mode auto without slots',
+    () => {
+      const cluster = { ...clusterWith(), servers: alikeServers(3, { b1: {} }) };
+      return found(buildState(cluster, { policies: { vol1: autoPolicy } }));
+    },
+    [
+      [
+        'auto-without-slots',
+        'vol1',
+        'vol1 has mode=auto, but cannot get new bricks: it needs a free slot on 3 servers, and has one on 0',
+      ],
+      noTarget,
+    ],
   ],
   [
     'an old subvolume beside an empty one',
