@@ -110,7 +110,7 @@ export const slowLabTests = {
     ['lab/remedies/pending-heals', 300, 'turn', 'work/heals/ redundancy/heals/ stuck-heal heal-entries'],
     ['lab/remedies/dispersed-heals', 240, 'turn', 'resume-heals level-times'],
     ['lab/remedies/damaged-disks', 140, 'turn', 'lost-disks disk-replacement release-disk new-disk'],
-    ['lab/remedies/dead-disks', 700, 'turn', 'lost-disks dead-disk disk-replacement replace-disk release-disk remount-disk new-disk'],
+    ['lab/remedies/dead-disks', 950, 'turn', 'lost-disks dead-disk disk-replacement replace-disk release-disk remount-disk new-disk swap-place'],
     ['lab/remedies/glusterd', 240, 'turn', 'glusterd rejoin-pool restore-peers heal-daemon start-daemons volumes/upkeep'],
     ['lab/remedies/third-bricks', 150, 'turn', 'third-bricks add-copies'],
     ['lab/remedies/processes', 260, 'turn', 'start-repairs volumes/upkeep start-daemons start-volume request-heal stopped-daemons'],

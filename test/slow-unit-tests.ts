@@ -59,6 +59,7 @@ export const slowUnitTests = [
   ['coordinator/cli/backup', 3, 'main'],
   ['coordinator/cli/cluster-toml', 3, 'main'],
   ['coordinator/cli/commands', 3, 'main'],
+  ['coordinator/cli/disk-replace', 3, 'main'],
   ['coordinator/cli/doctor', 6, 'gate', 'coordinator/cli/'],
   ['coordinator/cli/export', 3, 'main'],
   ['coordinator/cli/many-volumes', 3, 'main'],

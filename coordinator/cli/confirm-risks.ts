@@ -74,6 +74,25 @@ export async function chooseLosses(
   );
 }
 
+/**
+ * Asks before a disk is swapped. A script's command is the consent to format, and `--yes` also to release a disk that may be usable, whose
+ * content stays. Any other loss needs an answer, or the hash.
+ */
+export async function confirmSwap(
+  { command, terminal }: Run,
+  { id, hash }: Pick<PlanSummary, 'id' | 'hash'>,
+  stakes: PlanSummary['stakes'],
+): Promise<void> {
+  const { yes } = command.opts<{ yes?: true }>();
+  const losses = unrequestedLosses('repair', stakes).filter(({ code }) => !yes || code !== 'disk-released');
+  const needsAnswer = losses.length > 0 || (!yes && terminal.ask !== undefined);
+  if (!needsAnswer || (await isConfirmed(terminal))) return;
+  throw new MortarError(
+    'conflict',
+    `${notConfirmed}\nTo accept this plan and its risks: mortar plan approve ${id} --hash ${hash}`,
+  );
+}
+
 /** Shows the risks of a policy, and returns the query with which it is saved. Throws MortarError('conflict') if the answer is no. */
 export async function confirmPolicy(
   { command, terminal }: Run,

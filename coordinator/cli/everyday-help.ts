@@ -32,8 +32,26 @@ them out, within a limit. level.freePercent is the threshold. Example:
 Without arguments, it lists each CODE and SUBJECT. A preview names the options
 that its repair needs. To replace a dead disk, attach the new one, and run:
 
-  mortar disk add gluster3:/dev/sdc --wait
-  mortar repair disk-failed gluster3:/bricks/disk1`,
+  mortar disk replace gluster3:/bricks/disk1 /dev/sdc`,
+
+  replaceDisk: `
+This formats the new disk, mounts it where the dead one was, and heals its
+bricks. Name it by its path or its serial number; 'mortar disks' lists both.
+
+  mortar disk replace gluster3:/bricks/disk1 /dev/sdc`,
+
+  webhook: `
+The URL of a webhook is often its only secret, so it is no argument. Paste it at
+the question, or pass it in a file or on standard input:
+
+  mortar notify add webhook chat --format text`,
+
+  email: `
+With --user, type the password at the question, or pass it in a file or on
+standard input:
+
+  mortar notify add email ops --host smtp.example.org --user mortar \\
+    --from mortar@example.org --to ops@example.org`,
 
   scrub: `
 Without --content, it compares only names, sizes, owners and attributes.`,

@@ -10,8 +10,8 @@ export interface Terminal {
   write(text: string): void;
   /** Writes to standard error. */
   complain(text: string): void;
-  /** Returns the line that the user types. Missing if input or output is not a terminal. */
-  readonly ask?: (question: string) => Promise<string>;
+  /** Returns the line that the user types. A secret is not shown. Missing if input or output is not a terminal. */
+  readonly ask?: (question: string, isSecret?: boolean) => Promise<string>;
   /** Width in columns. Null if the output is not a terminal. */
   readonly width: number | null;
   /** Height in lines. Null if the output is not a terminal, or if the terminal cannot be repainted. */
@@ -49,12 +49,14 @@ export function ownTerminal(): Terminal {
 }
 
 /** The end of the input is an empty answer. */
-async function ask(question: string): Promise<string> {
+async function ask(question: string, isSecret = false): Promise<string> {
   const { createInterface } = await import('node:readline');
+  // As a terminal without an output, it reads the keys and shows none.
+  const lines = createInterface({ input: process.stdin, terminal: isSecret });
   process.stderr.write(question);
-  const lines = createInterface({ input: process.stdin });
   const { value = '' } = await lines[Symbol.asyncIterator]().next();
   lines.close();
+  if (isSecret) process.stderr.write('\n');
   return value;
 }
 

@@ -54,7 +54,7 @@ export const commandNouns: Readonly<Record<string, Noun>> = {
     related: ['disk', 'join-token', 'doctor'],
   },
   disk: {
-    summary: 'List, add, enlarge or remove disks; for dead ones, see repair',
+    summary: 'List, add, replace, enlarge or remove disks',
     verbs: ['prepare', 'enlarge', 'remove'].map((verb) => ({ verb, short: `${verb}-disk` })),
     related: ['slots', 'repair', 'volume replace-brick', 'volume iostat'],
   },

@@ -1,17 +1,29 @@
-// `mortar disk add`: declares blank disks, so that they are formatted, mounted and offered as slots.
+// `mortar disk add` declares blank disks, so that they are formatted, mounted and offered as slots. `mortar disk replace` creates and
+// approves the repair of a dead one.
 import { Option } from 'commander';
+import { present } from '../../../shared/lib/assert.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import type { AddedDisksView } from '../../api/views/disk-view.ts';
-import { confirmRisks } from '../confirm-risks.ts';
+import { confirmRisks, confirmSwap } from '../confirm-risks.ts';
+import { everydayHelp } from '../everyday-help.ts';
+import { fold } from '../fold.ts';
 import { followDeclaration, newestFailures } from '../follow-declaration.ts';
+import { followPlan } from '../follow-plan.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import { renderDeclaration, withoutReasons } from './apply.ts';
 import { addDiskList } from './disks.ts';
+import { planLine, planPath } from './plans.ts';
+import { renderPreview, renderProposal, requestPlan } from './preview.ts';
 
 interface AddOptions {
   mount?: string;
+  dryRun?: true;
+  wait?: true;
+}
+
+interface ReplaceOptions {
   dryRun?: true;
   wait?: true;
 }
@@ -33,10 +45,51 @@ export function addDiskCommand(program: MortarCommand): void {
     .addOption(new Option('--wait', 'Wait until the disks are mounted').conflicts('dryRun'))
     .addHelpText('after', example)
     .apiAction(add);
+  group
+    .apiCommand('replace <server:mount> <device>', 'Swap a dead disk for a blank one')
+    .option('--dry-run', 'Show the plan without creating it')
+    .option('--yes', 'Do not ask first, even if the old disk may still be usable')
+    .addOption(new Option('--wait', 'Wait until its bricks are healed').conflicts('dryRun'))
+    .addHelpText('after', everydayHelp.replaceDisk)
+    .apiAction(replace);
+}
+
+/** The plan is created before the question: under a writer, each preview has another hash. */
+async function replace(run: Run, subject: string, word: string, options: ReplaceOptions): Promise<void> {
+  const { server } = readDisk(subject, 'SERVER:MOUNT, such as gluster1:/bricks/b1');
+  const path = '/v1/findings/disk-failed/plans';
+  const wanted = { subject: subject.trim().replace(/\/+$/, ''), device: await findDevice(run, server, word) };
+  const preview = await requestPlan(run, path, wanted);
+  const isPossible = preview.decision.kind === 'proposed';
+  if (!isPossible) run.terminal.exitWith(2);
+  if (!isPossible || options.dryRun) return run.show(preview, renderPreview);
+  const created = await requestPlan(run, path, wanted, true);
+  const { id, hash } = present(created.proposed, 'the created plan');
+  const { width } = run.terminal;
+  run.terminal.complain(fold(`${renderProposal(created, width, false)}\n`, width));
+  await confirmSwap(run, { id, hash }, created.plan?.stakes);
+  const plan = await run.client.send('POST', `${planPath(id)}/approve`, { hash });
+  if (options.wait) await followPlan(run, id);
+  else run.show(plan, () => `${planLine(plan)}To follow it: mortar plan wait ${id}\n`);
+}
+
+/** The path of the disk with that serial number or short name. The coordinator explains any other word. */
+async function findDevice({ client }: Run, server: string, word: string): Promise<string> {
+  if (word.startsWith('/')) return word;
+  const disks = await client.list('/v1/disks', { server });
+  const [disk, other] = disks.filter(({ serial }) => serial === word);
+  if (other === undefined) return disk?.device ?? `/dev/${word}`;
+  throw new MortarError(
+    'bad-input',
+    `several disks of ${server} have the serial number ${word}: use the path`,
+  );
 }
 
 async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOptions): Promise<void> {
-  const disks = words.map((word) => ({ ...readDisk(word), mount }));
+  const disks = words.map((word) => ({
+    ...readDisk(word, 'SERVER:DEVICE, such as gluster1:/dev/sdb'),
+    mount,
+  }));
   const preview = await run.client.send('POST', '/v1/disks/preview', { disks });
   if (dryRun)
     return run.show(
@@ -66,13 +119,10 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
     run.terminal.complain(`The slot ${server}:${printable(path)} is ready.\n`);
 }
 
-function readDisk(word: string): { server: string; device: string } {
+function readDisk(word: string, form: string): { server: string; device: string } {
   const [, server, device] = /^([^/:]+):(.+)$/.exec(word.trim()) ?? [];
   if (server !== undefined && device !== undefined) return { server, device };
-  throw new MortarError(
-    'bad-input',
-    `invalid disk "${word}": expected SERVER:DEVICE, such as gluster1:/dev/sdb (see 'mortar disks')`,
-  );
+  throw new MortarError('bad-input', `invalid disk "${word}": expected ${form} (see 'mortar disks')`);
 }
 
 async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promise<{ sentence: string }[]> {

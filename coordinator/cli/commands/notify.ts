@@ -1,16 +1,33 @@
-// `mortar notify list|test`: shows and tests the notification targets.
+// `mortar notify list|show|remove|test`: manages the notification targets.
 import type { Tested } from '../../../shared/model/findings/notification.ts';
+import { settingsOf } from '../../../shared/model/policy/policy-settings.ts';
 import type { ListedTarget } from '../../api/views/notification-view.ts';
 import { targetFields } from '../../columns/findings.ts';
 import type { List } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-import { printable } from '../table.ts';
+import { printable, renderTable } from '../table.ts';
+import { addNotifyAddCommands, targetPath } from './notify-add.ts';
 
 export function addNotifyCommands(program: MortarCommand): void {
   const notify = program.command('notify').description('Manage notification targets (webhook, email)');
 
   notify.listCommand('list', 'List notification targets and their status').apiAction(async (run) => {
     await run.showList(await run.client.get('/v1/notifications'), notifiedList);
+  });
+
+  addNotifyAddCommands(notify);
+
+  notify
+    .apiCommand('show <name>', 'Show the settings of a target, without its secrets')
+    .apiAction(async (run, name: string) => {
+      run.show(await run.client.get(targetPath(name)), (target, width) =>
+        renderTable([{ title: 'KEY' }, { title: 'VALUE', canShrink: true }], settingsOf(target), width),
+      );
+    });
+
+  notify.apiCommand('remove <name>', 'Remove a target').apiAction(async (run, name: string) => {
+    const removed = await run.client.send('DELETE', targetPath(name), undefined);
+    run.show(removed, () => `Removed the notification target ${name}.\n`);
   });
 
   notify
@@ -28,6 +45,5 @@ function describeTested({ name, problem }: Tested): string {
 
 const notifiedList: List<ListedTarget> = {
   fields: targetFields,
-  empty:
-    'No notification targets. To add one, use the dashboard or [notify] in /etc/mortar/coordinator.toml\n',
+  empty: 'No notification targets. To add one: mortar notify add\n',
 };

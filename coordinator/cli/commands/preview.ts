@@ -85,6 +85,13 @@ function renderReasons(decision: Omit<Verdict, 'volume'>): string {
 }
 
 export function renderPreview(preview: PreviewView, width: number | null, isWide: boolean): string {
+  return [renderProposal(preview, width, isWide), renderEnd(preview)]
+    .filter((part) => part !== '')
+    .join('\n');
+}
+
+/** The preview without what comes next. */
+export function renderProposal(preview: PreviewView, width: number | null, isWide: boolean): string {
   const { decision, plan, proposed, guidance } = preview;
   const effect = plan === null ? '' : renderEffect(preview, plan, width, isWide);
   const reasons = renderReasons(decision);
@@ -100,14 +107,16 @@ export function renderPreview(preview: PreviewView, width: number | null, isWide
     renderRisks(plan?.risks),
     renderWaits(preview.waits),
   ];
-  if (proposed !== null) {
-    const command = `mortar plan approve ${proposed.id} --hash ${proposed.hash}`;
-    parts.push(`Created plan ${proposed.id}. To approve it:\n  ${command}\n`);
-  } else if (plan !== null) {
-    const isPossible = decision.kind === 'proposed';
-    parts.push(isPossible ? 'Nothing was changed.\n' : 'Nothing was changed. This plan cannot run now.\n');
-  }
   return parts.filter((part) => part !== '').join('\n');
+}
+
+function renderEnd({ decision, plan, proposed }: PreviewView): string {
+  if (proposed !== null)
+    return `Created plan ${proposed.id}. To approve it:\n  mortar plan approve ${proposed.id} --hash ${proposed.hash}\n`;
+  if (plan === null) return '';
+  return decision.kind === 'proposed'
+    ? 'Nothing was changed.\n'
+    : 'Nothing was changed. This plan cannot run now.\n';
 }
 
 function renderEffect(

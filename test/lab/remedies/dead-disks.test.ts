@@ -1,13 +1,15 @@
 // Disks die under a replicated and a dispersed volume while a client writes to both. The first subvolume of each loses one disk after the
 // other, so in the end its files are read only from healed bricks.
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Finding } from '../../../shared/model/findings/finding.ts';
+import { runMortar } from '../../coordinator/cli/run-mortar.ts';
 import { expectIntact, expectVerified } from '../machinery/clients/expect-intact.ts';
 import { makeVolume, mountCommand } from '../machinery/cluster/volume.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { applyToml, hostTables, typeMortar, untilFindings } from '../machinery/operator/terminal.ts';
 import { stopMountUnit, unmount } from '../machinery/servers/unmount.ts';
 import { type MortarLab, planLimitMs, startMortarLab, untilReported, writerProgram } from '../mortar.ts';
-import { runRepair } from './run-repair.ts';
+import { expectDone, runRepair } from './run-repair.ts';
 import { killBrick, mebibyte } from './trouble.ts';
 
 const volumes = { copies: 'replica 3', parts: 'disperse 2+1' } as const;
@@ -172,5 +174,102 @@ describeLab('a dead disk', () => {
     expect(await on(1, 'findmnt -no OPTIONS /srv/own')).toContain('noatime');
     await mortar.until('the client to reconnect', () => on(1, 'ls /mnt/single'));
     await expectVerified(on(1, `${writerProgram} verify /mnt/single /opt/single`));
+  });
+});
+
+describeLab('a swap by one command', () => {
+  const mount = '/data/brick1';
+  let mortar: MortarLab;
+  const on = (server: number, script: string): Promise<string> => mortar.lab.server(server).sh(script);
+  const run = (line: string) => runMortar(line.split(' '), { url: mortar.url });
+
+  beforeAll(async () => {
+    mortar = await startMortarLab({ name: 'disk-swaps', servers: 3, disks: 2, diskSizeBytes, slots: [] });
+    await on(
+      1,
+      `mkfs.ext4 -q /dev/vdb; echo '/dev/vdb ${mount} ext4 nofail,x-systemd.before=glusterd.service 0 0' >>/etc/fstab
+      systemctl daemon-reload; mount -m ${mount}`,
+    );
+    await mortar.lab.server(2).formatDisk(1, mount);
+    await mortar.until('the blank disk', () =>
+      typeMortar(mortar, `disk add gluster3:/dev/vdb --mount ${mount}`),
+    );
+    await mortar.until('its mount', () => on(3, `findmnt ${mount}`));
+    await makeVolume(mortar.lab.servers, { name: 'films', shape: 'replica 3', slot: mount });
+    await on(1, `${writerProgram} write /mnt/films /opt/films ${5 * mebibyte} 1e9; ${unmount('/mnt/films')}`);
+    for (const server of [1, 2, 3]) await on(server, 'systemctl enable -q glusterd');
+    await untilReported(mortar, 'films', 3);
+  });
+  afterAll(() => mortar?.stop());
+
+  /** No problem may appear meanwhile, except the rebuild. */
+  async function swap(server: number): Promise<void> {
+    const subject = `gluster${server}:${mount}`;
+    await untilFindings(mortar, 'disk-failed', [subject]);
+    const problems = async (): Promise<string[]> => {
+      const { items }: { items: Finding[] } = await mortar.get('/v1/findings');
+      return items
+        .filter(({ severity }) => severity !== 'info')
+        .map(({ code, subject }) => `${code} ${subject}`);
+    };
+    await mortar.until('a plan', async () => {
+      const { code, stdout } = await run(`disk replace ${subject} /dev/vdc --dry-run`);
+      expect(code, stdout).toBe(0);
+      return true;
+    });
+    expect(await run(`disk replace ${subject} /dev/vdb --yes`)).toMatchObject({ code: 2 });
+    const before = new Set([...(await problems()), 'subvolume-rebuilding films/1']);
+    const { code, stdout, stderr } = await run(`disk replace ${subject} /dev/vdc --yes`);
+    expect(code, stdout + stderr).toBe(0);
+    const raised = new Set<string>();
+    const watch = setInterval(async () => {
+      for (const problem of await problems()) raised.add(problem);
+    }, 200);
+    await expectDone(mortar, /mortar plan wait (\S+)/.exec(stdout)?.[1] ?? '').finally(() =>
+      clearInterval(watch),
+    );
+    expect.soft([...raised.difference(before)]).toEqual([]);
+    expect(await on(server, `findmnt -no SOURCE ${mount}`)).toBe('/dev/vdc\n');
+  }
+
+  test('of a disk with its own mount unit', twoHeals, async () => {
+    await on(2, `xfs_io -x -c shutdown ${mount}`);
+    await swap(2);
+  });
+
+  test('of a declared disk changes the declaration', twoHeals, async () => {
+    await on(3, `xfs_io -x -c shutdown ${mount}`);
+    await swap(3);
+    expect((await typeMortar(mortar, 'export')).match(/\/dev\/vd./g)).toEqual(['/dev/vdc']);
+  });
+
+  test('of a disk from fstab that does not mount in a maintenance', twoHeals, async () => {
+    const phase = async () => (await mortar.get('/v1/maintenance')).maintenance?.phase;
+    const maintenance = run('server maintenance gluster1');
+    await mortar.until('gluster1 to be ready', async () => (await phase()) === 'ready');
+    await killBrick(mortar.lab.server(1), 'films');
+    await on(1, `${unmount(mount)}; dd if=/dev/zero of=/dev/vdb bs=4k count=1 conv=fsync status=none`);
+    await mortar.lab
+      .server(1)
+      .reboot(() => mortar.until('its absence', async () => (await phase()) === 'offline'));
+    await swap(1);
+    expect(await phase()).toBe('returning');
+    await run('server maintenance --end');
+    await maintenance;
+  });
+
+  test('lasts: after a reboot, the new disks are mounted and have all files', twoHeals, async () => {
+    await Promise.all(mortar.lab.servers.map((server) => server.reboot()));
+    for (const server of [1, 2, 3])
+      expect(await mortar.until('the mount', () => on(server, `findmnt -no SOURCE ${mount}`))).toBe(
+        '/dev/vdc\n',
+      );
+    await mortar.until('the volume', () =>
+      on(
+        1,
+        `mountpoint /mnt/films || ${mountCommand(mortar.lab.server(1), 'films', '/mnt/films')}; ls /mnt/films`,
+      ),
+    );
+    await expectVerified(on(1, `${writerProgram} verify /mnt/films /opt/films`));
   });
 });

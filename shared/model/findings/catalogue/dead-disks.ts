@@ -16,7 +16,7 @@ export const aboutDeadDisks = {
     severity: 'critical',
     cause,
     remedy:
-      'Check dmesg on SERVER. If the disk is healthy, unlock it or repair its filesystem (xfs_repair, e2fsck), and mount it again. Do not format it, even if it looks blank. Otherwise replace it with a spare slot, or with a new disk in its place: declare that disk for the same mount point, or name it with --device. Keep the old disk until the heal is done.',
+      'Check dmesg on SERVER. If the disk is healthy, unlock it or repair its filesystem (xfs_repair, e2fsck), and mount it again. Do not format it, even if it looks blank. Otherwise replace it, and keep the old disk until the heal is done. To put a new disk in its place: mortar disk replace SUBJECT DEVICE. The repair moves its bricks to a spare slot instead.',
     ...byRepair,
     cases: {
       'without-copies': {
