@@ -71,7 +71,7 @@ export function namedSuccessor(
   if (found.smart?.health === 'failing') return { refusal: `${device} fails its SMART check` };
   if (!free.includes(found))
     return { refusal: `${device} is declared for another slot: choose that slot with --onto` };
-  const marks = { device: found.device, sizeBytes: found.sizeBytes, serial: found.serials[0] ?? null };
+  const marks = { device, sizeBytes: found.sizeBytes, serial: found.serials[0] ?? null };
   return {
     kind: 'format-disk',
     server: server.name,

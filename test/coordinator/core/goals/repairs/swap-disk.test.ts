@@ -9,6 +9,7 @@ import type { ServerName } from '../../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../../shared/model/plan/plan.ts';
 import type { Report } from '../../../../../shared/model/report/report.ts';
 import {
+  alikeServers,
   buildState,
   type ClusterSpec,
   morning,
@@ -108,6 +109,17 @@ describe('a disk that is no slot', () => {
     const found = preview(buildState(withLostDisk({}), { change }));
     expect(found.plan).toBeNull();
     expect(JSON.stringify(found.decision)).toContain(words);
+  });
+
+  test.each([
+    ['ext4', true],
+    ['xfs', false],
+  ])('beside copies on %s, its XFS is named as a risk: %s', (type, isNamed) => {
+    const cluster = withLostDisk({});
+    const servers = { ...cluster.servers, ...alikeServers(2, { b1: { type } }) };
+    const state = buildState({ ...cluster, servers }, { change: handMade });
+    const { plan } = approveRepair(state, preview(state));
+    expect(plan.risks.some(({ code }) => code === 'mixed-filesystems')).toBe(isNamed);
   });
 
   test('is not swapped while another copy is down', () => {
