@@ -19,7 +19,8 @@ const disks = Type.Array(
     device: Type.String({
       minLength: 1,
       maxLength: 256,
-      description: 'a path such as /dev/sdb, or a serial number',
+      description:
+        'a path such as /dev/sdb, a serial number, or the mount point of a filesystem to offer as it is',
     }),
     mount: Type.Optional(DeclaredDisk.properties.mount),
   }),

@@ -19,7 +19,9 @@ interface AddOptions {
 const example = `
 Write a disk as SERVER:DEVICE or SERVER:SERIAL. Example:
 
-  mortar disk add gluster1:/dev/sdb gluster2:/dev/sdb gluster3:S3Z8NB0K`;
+  mortar disk add gluster1:/dev/sdb gluster2:/dev/sdb gluster3:S3Z8NB0K
+
+SERVER:MOUNT offers a mounted filesystem as it is, without formatting it.`;
 
 export function addDiskCommand(program: MortarCommand): void {
   const group = program.command('disk').description('Turn blank disks into slots');
@@ -79,7 +81,7 @@ async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promis
   const offered = await client.list('/v1/slots');
   return slots.flatMap(({ server, path }) => {
     const slot = offered.find((each) => each.server === server && each.path === path);
-    if (slot?.disk?.state === 'mounted' && slot.problem === null) return [];
+    if (slot?.problem === null && (slot.disk === null || slot.disk.state === 'mounted')) return [];
     return { sentence: `${server}:${path}: ${(slot?.problem ?? slot?.disk)?.sentence ?? 'not offered yet'}` };
   });
 }

@@ -13,6 +13,7 @@ import {
 import { type DeclaredDisk, slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import type { AbsolutePath, ServerName } from '../../../shared/model/names.ts';
 import { leastDiskBytes, type SeenDisk } from '../../../shared/model/report/disk.ts';
+import type { Filesystem } from '../../../shared/model/report/filesystem.ts';
 import { mostSlots } from '../../../shared/model/report/offered-slot.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { type Cluster, type ClusterServer, serverNamed } from '../cluster/cluster.ts';
@@ -28,7 +29,7 @@ import { fitting } from './refuse-disks.ts';
 
 export interface WantedDisk {
   readonly server: ServerName;
-  /** A path, a name such as `sdb`, or a serial number. */
+  /** A path, a name such as `sdb`, a serial number, or the mount point of a filesystem. */
   readonly device: string;
   readonly mount?: AbsolutePath;
 }
@@ -62,6 +63,14 @@ export function declareDisks(
   for (const { server: name, device, mount } of wanted) {
     const server = serverNamed(cluster, name);
     if (server === undefined) return { code: 'not-found', why: noSuchServer({ state, cluster }, name) };
+    const filesystem = server.filesystems.find(({ mountPoint }) => mountPoint === device);
+    if (filesystem !== undefined) {
+      const offered = withFilesystem(declared, server, filesystem, mount, cluster);
+      if ('why' in offered) return { why: `cannot add ${name}:${device}: ${offered.why}` };
+      declared = offered;
+      slots.push({ server: name, path: filesystem.mountPoint });
+      continue;
+    }
     const disk = findNamed(server, device, cluster);
     if ('why' in disk) return disk;
     const subject = `${name}:${disk.device}`;
@@ -123,6 +132,31 @@ function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenD
     return { why: `${listDevices(named)} of ${name} have the serial number ${word}: use the path` };
   const blank = listDevices(freeDisks(server, cluster)) || 'none';
   return named[0] ?? { code: 'not-found', why: `${name} has no disk ${word}; blank there: ${blank}` };
+}
+
+/** Offers a mounted filesystem as it is. */
+function withFilesystem(
+  declared: DeclaredCluster,
+  server: ClusterServer,
+  { mountPoint, isRoot }: Filesystem,
+  mount: AbsolutePath | undefined,
+  cluster: Cluster,
+): DeclaredCluster | Refusal {
+  if (mount !== undefined) return { why: 'it is mounted already, so it takes no other mount point' };
+  if (server.role !== 'server') return { why: `${server.name} is a client` };
+  if (isRoot) return { why: 'it is the root filesystem, which needs a root_slot' };
+  const known = declared.servers.find(({ name }) => name === server.name);
+  const machine = known ?? declareServer(server, declared, cluster);
+  if ('why' in machine) return machine;
+  const offered = [...slotsOf(machine), ...slotsOfServer(cluster, server.name).map(({ slot }) => slot)];
+  const slot = offered.find((each) => each.mountPoint === mountPoint);
+  if (slot !== undefined) return { why: `it already belongs to the slot ${slot.path}` };
+  const changed = { ...machine, slots: [...(machine.slots ?? []), mountPoint] };
+  const { servers } = declared;
+  return {
+    ...declared,
+    servers: known ? servers.with(servers.indexOf(known), changed) : [...servers, changed],
+  };
 }
 
 function listDevices(disks: readonly SeenDisk[]): string {

@@ -1,7 +1,15 @@
 // `mortar disks` and `mortar disk add`, up to the declaration. test/browser/manage.test.ts has the disks formatted.
 import { expect, onTestFinished, test } from 'vitest';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
-import { alikeServers, buildState, GiB } from '../../support/clusters/cluster-builder.ts';
+import type { Report } from '../../../shared/model/report/report.ts';
+import {
+  alikeServers,
+  buildState,
+  GiB,
+  morning,
+  rootFilesystem,
+  seenValue,
+} from '../../support/clusters/cluster-builder.ts';
 import { reportingDisks, seenDisk } from '../../support/clusters/seen-disks.ts';
 import { cluster } from '../../support/plans/decided-growth.ts';
 import { serveOnPort } from '../api/served-state.ts';
@@ -25,11 +33,23 @@ const disks = [
   seenDisk('nvme0n2', { serials: ['TWIN'] }),
 ];
 
+function withSpare({ sections, ...report }: Report): Report {
+  const spare = {
+    ...rootFilesystem,
+    mountPoint: '/srv/spare' as AbsolutePath,
+    deviceNumber: '9:9',
+    isRoot: false,
+  };
+  const value = [...seenValue(sections.filesystems), spare];
+  return { ...report, sections: { ...sections, filesystems: { kind: 'seen', seenAt: morning, value } } };
+}
+
 async function serve() {
   const state = buildState(
     { ...cluster(90), servers: alikeServers(4, { b1: {}, b2: {} }) },
     {
-      change: reportingDisks({ gluster1: disks, gluster2: disks, gluster4: disks }),
+      change: (report) =>
+        withSpare(reportingDisks({ gluster1: disks, gluster2: disks, gluster4: disks })(report)),
       silentMs: { gluster4: 600_000 },
     },
   );
@@ -107,7 +127,20 @@ test('each disk is declared once, by its most lasting name, beside earlier ones'
   ]);
 });
 
+test('a mounted filesystem becomes a slot without formatting, and only once', async () => {
+  const { mortar, declared } = await serve();
+  const added = await mortar('disk add gluster1:/srv/spare', 'n');
+  expect(added).toMatchObject({ code: 0, stdout: expect.not.stringContaining('formatted') });
+  const [server] = (await declared()).servers;
+  expect(server).toMatchObject({ name: 'gluster1', slots: ['/srv/spare'] });
+  expect(server.disks ?? []).toEqual([]);
+  expect((await mortar('disk add gluster1:/srv/spare')).stderr).toContain('already belongs to the slot');
+});
+
 test.each([
+  ['disk add gluster1:/bricks/b2', /already belongs to the slot \/bricks\/b2/],
+  ['disk add gluster1:/srv/spare --mount /srv/other', /mounted already/],
+  ['disk add gluster1:/', /root filesystem/],
   ['disks gluster9', /gluster9/],
   ['disk add /dev/sde', /expected SERVER:DEVICE/],
   ['disk add gluster9:sde', /gluster9/],
