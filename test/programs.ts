@@ -5,6 +5,7 @@ import type { Project } from './slow-tests.ts';
 export const programs = {
   unit: {
     acl: 'getfacl setfacl',
+    apt: 'apt-get',
     attr: 'getfattr setfattr',
     bash: 'bash',
     'btrfs-progs': 'mkfs.btrfs',
@@ -80,6 +81,7 @@ export const usesOf: Readonly<Record<Project, readonly Use[]>> = {
  * a lab, a browser or loop devices skip themselves. nats-server is not installed, but unpacked into the cache.
  */
 export const skippedWithout: Readonly<Record<string, readonly string[]>> = {
+  apt: ['coordinator/cli/install/pack-packages'],
   attr: ['agent/privileged/work/volumes/purge-brick'],
   'btrfs-progs': ['agent/privileged/disks/filesystem-remains'],
   fdisk: ['agent/privileged/work/slots/grow-layers'],

@@ -23,6 +23,7 @@ import { addForecastCommand } from './commands/forecast.ts';
 import { addFreezeCommands } from './commands/freeze.ts';
 import { addHealsCommand } from './commands/heals.ts';
 import { addHealthCommand } from './commands/health.ts';
+import { addInstallCommands } from './commands/install.ts';
 import { addIostatCommand } from './commands/iostat.ts';
 import { addJoinTokenCommands } from './commands/join-token.ts';
 import { addEventsCommand, addJournalCommand } from './commands/journal.ts';
@@ -145,6 +146,7 @@ const commands: readonly AddCommands[] = [
   addApplyCommands,
   addConfigCommands,
   addWhatIfCommand,
+  addInstallCommands,
   addJoinTokenCommands,
   addTokenCommands,
   addAuditCommand,

@@ -1,16 +1,19 @@
 // The HTTPS port for joining servers and for members that renew their credentials, because neither may have access to the bus yet. It
-// also answers a greeting, and new or removed coordinators. Callers with too many refused requests are blocked for a while.
+// also answers a greeting, and new or removed coordinators, and offers the agent's packages. Callers with too many refused requests are blocked for a while.
 
+import { open } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
+import { pipeline } from 'node:stream/promises';
 import { AssertionError } from '../../shared/lib/assert.ts';
 import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../shared/lib/errors.ts';
 import { hostInUrl } from '../../shared/lib/ip-address.ts';
 import { callerNetwork } from '../../shared/lib/ip-network.ts';
 import { createMinuteCounts } from '../../shared/lib/minute-counts.ts';
-import { type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
+import { agentArchive, type Greeting, JoinRequest, RenewRequest } from '../../shared/protocol/joining.ts';
 import { LeaveRequest } from '../../shared/protocol/leaving.ts';
 import type { Clock } from '../../shared/runtime/clock.ts';
+import { unlessMissing } from '../../shared/runtime/files.ts';
 import { keepPortFree } from '../../shared/runtime/keep-port-free.ts';
 import type { Log } from '../../shared/runtime/log.ts';
 import { readBody } from '../../shared/runtime/read-body.ts';
@@ -58,6 +61,7 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
       return say(response, 429, { problem: 'too many refusals; wait a minute' });
     if (request.method === 'GET' && request.url === '/') return say(response, 200, greeting());
     try {
+      if (request.method === 'GET' && request.url === agentArchive.url) return await sendArchive(response);
       if (ask === undefined) throw new MortarError('not-found', 'there is no such question');
       const tooLarge = () => new MortarError('too-large', 'the question is too long');
       say(response, 200, await ask(await readBody(request, maxBodyBytes, tooLarge)));
@@ -97,6 +101,15 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
       server.close(() => resolve());
       server.closeAllConnections();
     });
+}
+
+async function sendArchive(response: ServerResponse): Promise<void> {
+  await using file = await unlessMissing(open(agentArchive.path));
+  if (file === null) throw new MortarError('not-found', 'no packages are offered');
+  response.writeHead(200, { 'content-type': 'application/x-tar', connection: 'close' });
+  // A caller that stops reading must not keep its connection.
+  response.setTimeout(requestLimitMs);
+  await pipeline(file.createReadStream(), response).catch(() => response.destroy());
 }
 
 function say(response: ServerResponse, status: number, body: object): void {

@@ -76,6 +76,9 @@ export type Greeting = Static<typeof Greeting>;
 
 export const defaultJoinPort = 7481;
 
+/** The packages that `mortar server install --print` has packed, and where the join port offers them. They hold no secret. */
+export const agentArchive = { path: '/var/cache/mortar/agent.tar', url: '/agent.tar' } as const;
+
 const tokenForm =
   /^(?<host>[A-Za-z0-9.:[\]-]{1,255}):(?<port>\d{1,5})\/(?<fingerprint>[\w-]{43})\/(?<secret>[\w-]{22})$/;
 

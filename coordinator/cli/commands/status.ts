@@ -7,11 +7,11 @@ import type { HealthView } from '../../api/views/health-view.ts';
 import type { PlanSummary, PlanView } from '../../api/views/plan-view.ts';
 import type { ServerSummary } from '../../api/views/server-view.ts';
 import type { VolumeSummary } from '../../api/views/volume-view.ts';
+import type { Client } from '../client.ts';
 import { chooseItems } from '../list/choose.ts';
 import { type List, renderList } from '../list/list.ts';
 import type { MortarCommand } from '../mortar-command.ts';
 import { describeNoVolumes } from '../no-volumes.ts';
-import type { Run } from '../run.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { renderHealth, severityColours } from './health.ts';
@@ -37,18 +37,22 @@ const mostFindings = 3;
 
 export function addStatusCommand(program: MortarCommand): void {
   program.apiCommand('status', 'Show a summary of the cluster').watchAction(async (run) => {
-    const [health, servers, volumes, plans] = await Promise.all([
-      run.client.get('/v1/health'),
-      run.client.list('/v1/servers'),
-      run.client.list('/v1/volumes'),
-      openPlans(run),
-    ]);
-    run.show({ health, servers, volumes, plans }, (status) => renderStatus(status, run.terminal));
+    run.show(await readStatus(run.client), (status) => renderStatus(status, run.terminal));
   });
 }
 
+export async function readStatus(client: Client): Promise<Status> {
+  const [health, servers, volumes, plans] = await Promise.all([
+    client.get('/v1/health'),
+    client.list('/v1/servers'),
+    client.list('/v1/volumes'),
+    openPlans(client),
+  ]);
+  return { health, servers, volumes, plans };
+}
+
 /** Running plans come first. Their progress requires a separate request for each plan. */
-async function openPlans({ client }: Run): Promise<OpenPlan[]> {
+async function openPlans(client: Client): Promise<OpenPlan[]> {
   const underWay = ['running', 'stopping', 'paused'] as const;
   const lists = await Promise.all(
     [...underWay, 'proposed'].map((status) => client.list('/v1/plans', { status })),
@@ -61,7 +65,7 @@ async function openPlans({ client }: Run): Promise<OpenPlan[]> {
   );
 }
 
-function renderStatus({ health, servers, volumes, plans }: Status, terminal: Terminal): string {
+export function renderStatus({ health, servers, volumes, plans }: Status, terminal: Terminal): string {
   const parts = [
     `${renderHealth(health, terminal)}${renderOthers(health, terminal)}${health.maintenance === undefined ? '' : renderMaintenance(health.maintenance)}${renderGroup(health)}as of ${atTime(health.asOf)}\n`,
     renderMost(serverList, servers, troubleOf, terminal.width, 'server'),

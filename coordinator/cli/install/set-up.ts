@@ -1,0 +1,159 @@
+// What `mortar init` and `mortar server install` do: go through the hosts in turn, then show the cluster and the next steps.
+import { hash } from 'node:crypto';
+import { chmod, mkdir } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { dirname } from 'node:path';
+import { present } from '../../../shared/lib/assert.ts';
+import { counted } from '../../../shared/lib/counted.ts';
+import { MortarError } from '../../../shared/lib/errors.ts';
+import { hostInUrl } from '../../../shared/lib/ip-address.ts';
+import { version } from '../../../shared/lib/version.ts';
+import { agentArchive, parseJoinToken } from '../../../shared/protocol/joining.ts';
+import { writeFileDurably } from '../../../shared/runtime/files.ts';
+import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
+import type { ServerView } from '../../api/views/server-view.ts';
+import { type CoordinatorConfig, readCoordinatorConfig } from '../../config.ts';
+import { type Client, createClient } from '../client.ts';
+import type { InstallOptions } from '../commands/install.ts';
+import { readStatus, renderStatus } from '../commands/status.ts';
+import { fold, unbroken } from '../fold.ts';
+import { lookAtUnit, tellSystemd } from '../own-unit.ts';
+import { printable } from '../table.ts';
+import type { Terminal } from '../terminal.ts';
+import { destinationOf, outdatedHosts, peersWithoutAgent } from './choose-hosts.ts';
+import { downloadLine } from './host-scripts.ts';
+import { installAgent } from './install-agent.ts';
+import { renderNextSteps } from './next-steps.ts';
+import { packPackages } from './pack-packages.ts';
+
+const ownName = hostname().toLowerCase();
+const withoutSsh =
+  'It needs ssh as root, or sudo without a password. Otherwise: mortar server install --print';
+
+export async function setUpThisHost(terminal: Terminal, options: InstallOptions): Promise<void> {
+  const { client, config } = await openOwnCoordinator();
+  await tellSystemd(['enable', '--now']);
+  terminal.write('The coordinator is running.\n');
+  if (await installInTurn(terminal, client, [ownName], options)) await showCluster(terminal, client);
+  terminal.write(fold(describePage(config.http), terminal.width));
+}
+
+export async function setUpHosts(
+  terminal: Terminal,
+  named: string[],
+  options: InstallOptions,
+): Promise<void> {
+  // A typing error shows before the first host is changed.
+  for (const host of named.length > 0 ? named : ['HOST']) destinationOf(host, options.user);
+  const { client, config } = await openOwnCoordinator();
+  const servers = named.length > 0 ? [] : await readServers(client);
+  const hosts = [
+    ...new Set([...named, ...outdatedHosts(servers, version, ownName), ...peersWithoutAgent(servers)]),
+  ];
+  if (hosts.length === 0) terminal.write(`All known hosts have mortar-agent ${version}.\n`);
+  else if (options.print) return terminal.write(await publish(client, config, hosts, options));
+  if (await installInTurn(terminal, client, hosts, options)) await showCluster(terminal, client);
+}
+
+async function openOwnCoordinator(): Promise<{ client: Client; config: CoordinatorConfig }> {
+  if ((await lookAtUnit()) === null)
+    throw new MortarError(
+      'not-found',
+      'this host has no coordinator; run this where mortar-coordinator is installed',
+    );
+  const config = await readCoordinatorConfig('/etc/mortar/coordinator.toml');
+  return { client: createClient(`unix:${config.http.socket}`), config };
+}
+
+/** Returns false if all hosts have failed. */
+async function installInTurn(
+  terminal: Terminal,
+  client: Client,
+  hosts: readonly string[],
+  { packages, user }: InstallOptions,
+): Promise<boolean> {
+  let packed: Promise<Buffer> | undefined;
+  const failed: string[] = [];
+  for (const host of hosts) {
+    const say = (text: string): string => `${printable(host)}: ${printable(text)}\n`;
+    try {
+      const done = await installAgent(client, host === ownName ? null : destinationOf(host, user), () => {
+        terminal.write(say(`installing mortar-agent ${version}`));
+        packed ??= packPackages(version, packages);
+        return packed;
+      });
+      terminal.write(say(done));
+    } catch (error) {
+      if (!(error instanceof MortarError)) throw error;
+      const hint = /^ssh\b|\bsudo: |Permission denied \(/.test(error.message) ? [withoutSsh] : [];
+      for (const line of [...error.message.split('\n'), ...hint]) terminal.complain(`mortar: ${say(line)}`);
+      failed.push(host);
+    }
+  }
+  if (failed.length === 0) return true;
+  terminal.exitWith(1);
+  const count = `${failed.length} of ${counted(hosts.length, 'host')}`;
+  terminal.complain(`mortar: ${count} failed: ${printable(failed.join(', '))}. You can repeat the command\n`);
+  return failed.length < hosts.length;
+}
+
+/** A client has nothing that its summary lacks, and there may be a thousand. */
+async function readServers(client: Client) {
+  const servers = [];
+  for (const each of await client.list('/v1/servers'))
+    servers.push(each.role === 'server' ? await client.get(`/v1/servers/${each.name}`) : each);
+  return servers;
+}
+
+async function showCluster(terminal: Terminal, client: Client): Promise<void> {
+  const status = await readStatus(client);
+  const steps = renderNextSteps({
+    servers: (await readServers(client)).filter((each): each is ServerView => each.role === 'server'),
+    disks: await client.list('/v1/disks'),
+    findings: status.health.findings,
+    hasVolume: status.volumes.length > 0,
+    hasTarget: (await client.get('/v1/notifications')).items.length > 0,
+  });
+  terminal.write(fold(`\n${renderStatus(status, terminal)}${steps}`, terminal.width));
+}
+
+function describePage({ host, port, tls }: CoordinatorConfig['http']): string {
+  const isLocal = /^(127\.|::1$|localhost$)/.test(host);
+  const place = `${['0.0.0.0', '::'].includes(host) ? ownName : hostInUrl(host)}:${port}`;
+  const tunnel = `To reach it from your computer:\n  ${unbroken(`ssh -L ${port}:${place} ${ownName}`)}\n`;
+  return `
+The dashboard is at ${isLocal && tls === undefined ? 'http' : 'https'}://${place}
+${isLocal ? tunnel : ''}To sign in, create a token here, and paste the value of MORTAR_TOKEN:
+  mortar token create NAME --role admin
+`;
+}
+
+/** Offers the packages on the join port, and returns what to do on `hosts`. */
+async function publish(
+  client: Client,
+  config: CoordinatorConfig,
+  hosts: readonly string[],
+  { packages }: InstallOptions,
+): Promise<string> {
+  // Tokens have the address of the leader.
+  const leader = (await client.get('/v1/health')).coordinators?.leader;
+  if (leader != null && leader !== (config.group.name ?? ownName))
+    throw new MortarError('conflict', `run this on ${leader}, which leads the coordinators`);
+  if (process.getuid?.() !== 0) throw new MortarError('forbidden', 'run this as root');
+  const archive = await packPackages(version, packages);
+  await mkdir(dirname(agentArchive.path), { recursive: true });
+  await chmod(dirname(agentArchive.path), 0o755);
+  await writeFileDurably(systemFilesystem, agentArchive.path, archive, { mode: 0o644 });
+  const { token } = await client.send('POST', '/v1/join-tokens', { uses: hosts.length });
+  const { host, port } = present(parseJoinToken(token), 'the new token').door;
+  return `Run this line as root on ${printable(hosts.join(', '))}, one after the other:
+
+${downloadLine(`https://${hostInUrl(host)}:${port}${agentArchive.url}`, hash('sha256', archive))}
+
+A host that has not joined asks for this token, which is valid for an hour:
+
+${token}
+
+For the next steps, then run here: mortar server install
+`;
+}
