@@ -32,7 +32,7 @@ export function addDiskCommand(program: MortarCommand): void {
     .option('--dry-run', 'Show what would be formatted, and change nothing')
     .option('--shown <hash>', 'Add only if the result matches this dry-run hash')
     .option('--yes', 'Do not ask first')
-    .addOption(new Option('--wait', 'Wait until the disks are mounted').conflicts('dryRun'))
+    .addOption(new Option('--wait', 'Wait until the disks can take bricks').conflicts('dryRun'))
     .addHelpText('after', example)
     .apiAction(add);
 }
@@ -62,7 +62,7 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
   if (!wait) return;
   await followDeclaration(run, before, {
     phase: 'waiting for the disks',
-    findDifferences: () => findUnmounted(run, added),
+    findDifferences: async () => [...(await findUnmounted(run, added)), ...(await findOutside(run, added))],
   });
   for (const { server, path } of added.slots)
     run.terminal.complain(`The slot ${server}:${printable(path)} is ready.\n`);
@@ -84,4 +84,10 @@ async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promis
     if (slot?.problem === null && (slot.disk === null || slot.disk.state === 'mounted')) return [];
     return { sentence: `${server}:${path}: ${(slot?.problem ?? slot?.disk)?.sentence ?? 'not offered yet'}` };
   });
+}
+
+/** New servers join the pool after their disks are mounted, and can take bricks only then. */
+async function findOutside({ client }: Run, { work }: AddedDisksView): Promise<{ sentence: string }[]> {
+  if (!work.some(({ subject }) => subject === 'pool')) return [];
+  return (await client.get('/v1/cluster/diff')).differences.filter(({ subject }) => subject === 'pool');
 }
