@@ -1,12 +1,7 @@
 // `mortar init` and `mortar server install`: put Mortar on the servers. Both only talk to the coordinator on this host, because its version
 // is that of this command.
+import type { InstallOptions } from '../install/set-up.ts';
 import type { MortarCommand } from '../mortar-command.ts';
-
-export interface InstallOptions {
-  readonly packages?: string;
-  readonly user?: string;
-  readonly print?: true;
-}
 
 const packagesOption = ['--packages <directory>', 'Built packages (default: apt, then /opt/dist)'] as const;
 

@@ -1,6 +1,6 @@
 // Brings one host to an agent of this version that reports. It looks first and does only what is missing, so it can be repeated.
 import { setTimeout as delay } from 'node:timers/promises';
-import { MortarError } from '../../../shared/lib/errors.ts';
+import { describeError, MortarError } from '../../../shared/lib/errors.ts';
 import { version } from '../../../shared/lib/version.ts';
 import type { Client } from '../client.ts';
 import { installScript, joinScript, parseJoined, parseProbe, probeScript } from './host-scripts.ts';
@@ -18,7 +18,7 @@ export async function installAgent(
   destination: string | null,
   archive: () => Promise<Buffer>,
 ): Promise<string> {
-  const found = parseProbe(await runOnHost(destination, probeScript));
+  const found = parseProbe(await runOnHost(destination, probeScript).catch(adviseLogin));
   // It may belong to another coordinator, or an operator has taken its access away.
   if (found.name !== null && (await serverNamed(client, found.name)) === undefined)
     throw new MortarError(
@@ -34,6 +34,12 @@ export async function installAgent(
   if (found.name === null) done.push(`joined as ${name}`);
   await awaitReport(client, name);
   return done.join(', ') || 'up to date';
+}
+
+function adviseLogin(error: unknown): never {
+  const advice =
+    'This needs ssh as root, or sudo without a password. Otherwise: mortar server install --print';
+  throw new MortarError('command-failed', `${describeError(error)}\n${advice}`);
 }
 
 async function serverNamed(client: Client, name: string) {

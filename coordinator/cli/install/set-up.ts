@@ -14,7 +14,6 @@ import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import type { ServerView } from '../../api/views/server-view.ts';
 import { type CoordinatorConfig, readCoordinatorConfig } from '../../config.ts';
 import { type Client, createClient } from '../client.ts';
-import type { InstallOptions } from '../commands/install.ts';
 import { readStatus, renderStatus } from '../commands/status.ts';
 import { fold, unbroken } from '../fold.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
@@ -26,9 +25,13 @@ import { installAgent } from './install-agent.ts';
 import { renderNextSteps } from './next-steps.ts';
 import { packPackages } from './pack-packages.ts';
 
+export interface InstallOptions {
+  readonly packages?: string;
+  readonly user?: string;
+  readonly print?: true;
+}
+
 const ownName = hostname().toLowerCase();
-const withoutSsh =
-  'It needs ssh as root, or sudo without a password. Otherwise: mortar server install --print';
 
 export async function setUpThisHost(terminal: Terminal, options: InstallOptions): Promise<void> {
   const { client, config } = await openOwnCoordinator();
@@ -46,6 +49,8 @@ export async function setUpHosts(
   // A typing error shows before the first host is changed.
   for (const host of named.length > 0 ? named : ['HOST']) destinationOf(host, options.user);
   const { client, config } = await openOwnCoordinator();
+  // Without a coordinator, no host is changed.
+  await client.get('/v1/caller');
   const servers = named.length > 0 ? [] : await readServers(client);
   const hosts = [
     ...new Set([...named, ...outdatedHosts(servers, version, ownName), ...peersWithoutAgent(servers)]),
@@ -85,8 +90,7 @@ async function installInTurn(
       terminal.write(say(done));
     } catch (error) {
       if (!(error instanceof MortarError)) throw error;
-      const hint = /^ssh\b|\bsudo: |Permission denied \(/.test(error.message) ? [withoutSsh] : [];
-      for (const line of [...error.message.split('\n'), ...hint]) terminal.complain(`mortar: ${say(line)}`);
+      for (const line of error.message.split('\n')) terminal.complain(`mortar: ${say(line)}`);
       failed.push(host);
     }
   }

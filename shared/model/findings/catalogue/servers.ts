@@ -70,7 +70,7 @@ export const aboutServers = {
     graceMs: 35_000,
     cause: 'mortar-agent was never installed on that server, or has not joined this coordinator.',
     remedy:
-      'Install mortar-agent on that server, then create a join token and run the printed command there. No volume of the pool is changed until then.',
+      'No volume of the pool is changed until that server has joined. On the coordinator host, mortar server install does that over SSH. Or install mortar-agent there, create a join token, and run the printed command.',
     command: 'mortar join-token create',
     actions: ['create-join-token'],
   },
@@ -102,8 +102,8 @@ export const aboutServers = {
     cause: 'An upgrade of Mortar has not reached every host.',
     remedy:
       'Upgrade the agent on each of these hosts. Until then they get no orders and no configuration, and plans wait in the pools of those that are storage servers.',
-    on: 'each of these hosts',
-    command: 'apt update && apt install mortar-agent',
+    on: 'the coordinator host',
+    command: 'mortar server install',
     cases: {
       newer: {
         cause: 'Agents were upgraded before the coordinator.',

@@ -1,3 +1,4 @@
+// Which hosts an installation takes, and which names reach ssh.
 import { expect, test } from 'vitest';
 import {
   destinationOf,

@@ -1,3 +1,4 @@
+// What an installation advises at its end, from the parts of the views that it reads.
 import { expect, test } from 'vitest';
 import { fold } from '../../../../coordinator/cli/fold.ts';
 import { type Adopted, renderNextSteps } from '../../../../coordinator/cli/install/next-steps.ts';

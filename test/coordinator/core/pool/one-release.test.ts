@@ -233,7 +233,7 @@ test('a warning names the hosts, and the command that upgrades the older side', 
     {
       severity: 'warning',
       sentence: expect.stringContaining('runs on gluster1 and gluster3'),
-      command: { text: 'apt update && apt install mortar-agent' },
+      command: { text: 'mortar server install' },
     },
   ]);
   expect(findingsIn(running('0.10.0', 'gluster1'))).toMatchObject([
