@@ -34,7 +34,9 @@ const install = [
 export const joinScript = [
   'set -e',
   'used=$(find /var/lib/glusterd/peers /var/lib/glusterd/vols -mindepth 1 -print -quit 2>/dev/null || true)',
-  'if [ -z "$used" ] && [ -e /usr/sbin/glusterd ]; then systemctl enable --quiet --now glusterd; fi',
+  'if [ -z "$used" ] && [ -e /usr/sbin/glusterd ]; then systemctl enable --quiet --now glusterd',
+  // Without a UUID, the agent cannot report it.
+  '/usr/sbin/gluster system:: uuid get >/dev/null </dev/null || true; fi',
   '/usr/sbin/mortar-agent join -',
 ].join('; ');
 

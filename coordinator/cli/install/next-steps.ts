@@ -14,14 +14,13 @@ export interface Adopted {
   readonly servers: readonly ServerView[];
   readonly disks: readonly DiskView[];
   readonly findings: readonly { readonly code: string; readonly sentence: string }[];
-  readonly hasVolume: boolean;
   readonly hasTarget: boolean;
 }
 
 /** The inodes that mkfs uses. */
 const inodesOfEmpty: Readonly<Record<string, number>> = { xfs: 3, ext4: 12 };
 
-export function renderNextSteps({ servers, disks, findings, hasVolume, hasTarget }: Adopted): string {
+export function renderNextSteps({ servers, disks, findings, hasTarget }: Adopted): string {
   const missing = peersWithoutAgent(servers);
   if (missing.length > 0)
     return step(
@@ -43,7 +42,6 @@ export function renderNextSteps({ servers, disks, findings, hasVolume, hasTarget
     ...lacks.map(({ sentence }) => `\nWarning: ${printable(sentence)}\n`),
     offer('To format the blank disks, and offer them as slots for bricks', blank),
     offer('To offer the empty filesystems as slots for bricks', empty),
-    hasVolume ? '' : step('To create a volume on the slots', 'volume create NAME'),
     hasTarget ? '' : step('To be notified of problems', 'notify add'),
   ].join('');
 }

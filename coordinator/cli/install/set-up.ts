@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { chmod, mkdir } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { present } from '../../../shared/lib/assert.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -32,6 +33,7 @@ export interface InstallOptions {
 }
 
 const ownName = hostname().toLowerCase();
+const mostLooks = 10;
 
 export async function setUpThisHost(terminal: Terminal, options: InstallOptions): Promise<void> {
   const { client, config } = await openOwnCoordinator();
@@ -110,12 +112,16 @@ async function readServers(client: Client) {
 }
 
 async function showCluster(terminal: Terminal, client: Client): Promise<void> {
+  // An agent reads its disks after its first report.
+  for (let look = 0; look < mostLooks; look += 1) {
+    if ((await client.get('/v1/disks', { limit: 1 })).unknownServers.length === 0) break;
+    await delay(1_000);
+  }
   const status = await readStatus(client);
   const steps = renderNextSteps({
     servers: (await readServers(client)).filter((each): each is ServerView => each.role === 'server'),
     disks: await client.list('/v1/disks'),
     findings: status.health.findings,
-    hasVolume: status.volumes.length > 0,
     hasTarget: (await client.get('/v1/notifications')).items.length > 0,
   });
   terminal.write(fold(`\n${renderStatus(status, terminal)}${steps}`, terminal.width));

@@ -19,7 +19,6 @@ const settled = {
   servers: [{ name: 'a' }, { name: 'b' }],
   disks: [],
   findings: [],
-  hasVolume: true,
   hasTarget: true,
 };
 const render = (other: object) => fold(renderNextSteps({ ...settled, ...other } as unknown as Adopted), 80);
@@ -29,10 +28,9 @@ test('a cluster that lacks nothing has no steps', () => {
   expect(render({})).toBe('');
 });
 
-test('a single new server is told to add servers, a volume and a target', () => {
-  expect(commandsOf({ servers: [{ name: 'a' }], hasVolume: false, hasTarget: false })).toEqual([
+test('a single new server is told to add servers and a target', () => {
+  expect(commandsOf({ servers: [{ name: 'a' }], hasTarget: false })).toEqual([
     'mortar server install HOST...',
-    'mortar volume create NAME',
     'mortar notify add',
   ]);
 });
