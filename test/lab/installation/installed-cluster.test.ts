@@ -1,4 +1,4 @@
-// Installs a cluster on servers with only Debian and GlusterFS, with the commands of the README. Then upgrades all servers, one after the
+// Installs a cluster on servers with only Debian and GlusterFS, by hand and with a cluster.toml. Then upgrades all servers, one after the
 // other, while a volume is written to and expanded. A fourth host must stay out until it is named.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ import { version } from '../../../shared/lib/version.ts';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
-import { runQuickStart } from '../machinery/operator/quick-start.ts';
+import { installByHand } from '../machinery/operator/install-by-hand.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import type { Server } from '../machinery/servers/server.ts';
 import { waitFor } from '../machinery/wait.ts';
@@ -85,8 +85,8 @@ describeLab('three servers with the packages', () => {
     return (await ask('plans')).items.filter(({ goal }: Plan) => goal === 'grow');
   };
 
-  test('are healthy and have a mounted volume after the quick start of the README', async () => {
-    expect(await runQuickStart(servers)).toMatch(/:\/?films .* \/mnt\/films\nOK /);
+  test('are healthy and have a mounted volume after an installation by hand', async () => {
+    expect(await installByHand(servers)).toMatch(/:\/?films .* \/mnt\/films\nOK /);
     expect((await first.run(['mortar', 'doctor'])).stdout).not.toContain('wrong');
   });
 

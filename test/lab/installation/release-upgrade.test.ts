@@ -13,7 +13,7 @@ import type { Finding } from '../../../shared/model/findings/finding.ts';
 import { expectVerified } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
-import { runQuickStart } from '../machinery/operator/quick-start.ts';
+import { installByHand } from '../machinery/operator/install-by-hand.ts';
 import { waitFor } from '../machinery/wait.ts';
 import { planLimitMs } from '../mortar.ts';
 
@@ -63,7 +63,7 @@ describeLab('a pool with the packages of the previous release', () => {
       for (const [index, mountPoint] of slots.entries()) await server.formatDisk(index + 1, mountPoint);
       await server.sh('rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*');
     }
-    await runQuickStart(lab.servers);
+    await installByHand(lab.servers);
     for (const server of lab.servers)
       await server.sh(
         `printf '[[slots]]\\npath = "${slots[1]}"\\n' >>/etc/mortar/agent.toml; systemctl restart mortar-privileged mortar-agent`,
@@ -103,7 +103,7 @@ describeLab('a pool with the packages of the previous release', () => {
       {
         severity: 'warning',
         sentence: expect.stringContaining(`Mortar 0.3.0 runs on ${hosts},`),
-        command: { text: expect.stringContaining('apt install mortar-agent') },
+        command: { text: 'mortar server install' },
       },
     ]);
   }

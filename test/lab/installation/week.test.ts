@@ -10,10 +10,9 @@ import type { Answer } from '../../support/runtime/coordinator-process.ts';
 import { expectIntact } from '../machinery/clients/expect-intact.ts';
 import { describeLab } from '../machinery/describe-lab.ts';
 import { createLab, type Lab } from '../machinery/lab.ts';
+import { agentInstallation, installByHand } from '../machinery/operator/install-by-hand.ts';
 import { plantSecrets } from '../machinery/operator/plant-secrets.ts';
 import { printedMount } from '../machinery/operator/printed-mount.ts';
-import { runQuickStart } from '../machinery/operator/quick-start.ts';
-import { readQuickStart } from '../machinery/operator/read-guide.ts';
 import { hostTables } from '../machinery/operator/terminal.ts';
 import { installOptional, provideOptional } from '../machinery/servers/optional-packages.ts';
 import { unmount } from '../machinery/servers/unmount.ts';
@@ -74,16 +73,15 @@ describeLab('a week without gluster commands', () => {
 
   async function addHost(host: number, kind: 'servers' | 'clients', tables = ''): Promise<void> {
     await mortar('export >cluster.toml');
-    const { script } = readQuickStart()[0]!.commands[0]!;
-    await on(host, kind === 'servers' ? script : script.replace(/systemctl .*/, ''));
+    await on(host, kind === 'servers' ? agentInstallation : agentInstallation.replace(/systemctl .*/, ''));
     const { token } = await ask('join-token create');
     await on(host, `mortar-agent join ${token} ${kind === 'servers' ? '--slot /bricks/b1' : ''}`);
     await on(1, `echo '${hostTables(kind, [lab.server(host)])}${tables}' >>cluster.toml`);
     await mortar('apply -f cluster.toml --wait');
   }
 
-  test('quick start', async () => {
-    expect(await runQuickStart(lab.servers.slice(0, 3))).toMatch(/\/mnt\/films\nOK /);
+  test('install', async () => {
+    expect(await installByHand(lab.servers.slice(0, 3))).toMatch(/\/mnt\/films\nOK /);
   });
 
   test('mount on a client', async () => {

@@ -11,16 +11,17 @@ export async function whileWriting<T>(
   client: Server,
   mountPoint: string,
   change: () => Promise<T>,
+  program = writerProgram,
 ): Promise<T> {
   const list = `/root/${mountPoint.replaceAll('/', '-')}.jsonl`;
   await client.sh(`rm -f ${list}.stop`);
   const [output, result] = await Promise.all([
-    client.sh(`${writerProgram} write ${mountPoint} ${list} 1e12 ${bytesPerSecond}`, { timeoutMs: 600_000 }),
+    client.sh(`${program} write ${mountPoint} ${list} 1e12 ${bytesPerSecond}`, { timeoutMs: 600_000 }),
     change().finally(() => client.sh(`touch ${list}.stop`)),
   ]);
   const { written, error } = JSON.parse(output);
   expect(error).toBeNull();
   expect(written).toBeGreaterThan(0);
-  await expectVerified(client.sh(`${writerProgram} verify ${mountPoint} ${list}`));
+  await expectVerified(client.sh(`${program} verify ${mountPoint} ${list}`));
   return result;
 }
