@@ -3,7 +3,6 @@ import { hash } from 'node:crypto';
 import { chmod, mkdir } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { dirname } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { present } from '../../../shared/lib/assert.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
@@ -20,6 +19,7 @@ import { fold, unbroken } from '../fold.ts';
 import { lookAtUnit, tellSystemd } from '../own-unit.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
+import { awaitFirstLooks } from './await-first-looks.ts';
 import { destinationOf, outdatedHosts, peersWithoutAgent } from './choose-hosts.ts';
 import { downloadLine } from './host-scripts.ts';
 import { installAgent } from './install-agent.ts';
@@ -33,7 +33,6 @@ export interface InstallOptions {
 }
 
 const ownName = hostname().toLowerCase();
-const mostLooks = 10;
 
 export async function setUpThisHost(terminal: Terminal, options: InstallOptions): Promise<void> {
   const { client, config } = await openOwnCoordinator();
@@ -112,11 +111,7 @@ async function readServers(client: Client) {
 }
 
 async function showCluster(terminal: Terminal, client: Client): Promise<void> {
-  // An agent reads its disks after its first report.
-  for (let look = 0; look < mostLooks; look += 1) {
-    if ((await client.get('/v1/disks', { limit: 1 })).unknownServers.length === 0) break;
-    await delay(1_000);
-  }
+  await awaitFirstLooks(client);
   const status = await readStatus(client);
   const steps = renderNextSteps({
     servers: (await readServers(client)).filter((each): each is ServerView => each.role === 'server'),

@@ -70,8 +70,10 @@ async function startServers(distribution: Distribution, name: string): Promise<L
   return lab;
 }
 
-function typeOn(lab: Lab, line: string): Promise<string> {
-  return lab.server(1).sh(line, { timeoutMs: planLimitMs });
+async function typeOn(lab: Lab, line: string): Promise<string> {
+  const { code, stdout, stderr } = await lab.server(1).run(['sh', '-euc', line], { timeoutMs: planLimitMs });
+  expect(code, `${line}\n${stdout}${stderr}`).toBe(0);
+  return stdout;
 }
 
 /** Returns the output of each line. */
@@ -116,6 +118,9 @@ for (const distribution of triedDistributions()) {
         expect(install).toContain('gluster3: installed, joined as gluster3\n');
         expect(install).toMatch(/^ {2}mortar disk add gluster1:\/dev\/vdb .*gluster3:\/dev\/vdb/m);
         expect(install).toContain('\n  mortar disk add gluster2:/bricks/spare\n');
+        // The next command needs the probes of all servers.
+        const { items } = JSON.parse(await type('mortar server mesh --json'));
+        expect(items.map(({ readings }: { readings: unknown[] }) => readings.length)).toEqual([3, 3, 3]);
         await expectHealth(lab, '3 servers, 1 volume, 3 bricks up');
       });
       expect(await look()).toBe(before);
