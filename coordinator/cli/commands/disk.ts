@@ -31,7 +31,9 @@ interface ReplaceOptions {
 const example = `
 Write a disk as SERVER:DEVICE or SERVER:SERIAL. Example:
 
-  mortar disk add gluster1:/dev/sdb gluster2:/dev/sdb gluster3:S3Z8NB0K`;
+  mortar disk add gluster1:/dev/sdb gluster2:/dev/sdb gluster3:S3Z8NB0K
+
+SERVER:MOUNT offers a mounted filesystem as it is, without formatting it.`;
 
 export function addDiskCommand(program: MortarCommand): void {
   const group = program.command('disk').description('Turn blank disks into slots');
@@ -42,7 +44,7 @@ export function addDiskCommand(program: MortarCommand): void {
     .option('--dry-run', 'Show what would be formatted, and change nothing')
     .option('--shown <hash>', 'Add only if the result matches this dry-run hash')
     .option('--yes', 'Do not ask first')
-    .addOption(new Option('--wait', 'Wait until the disks are mounted').conflicts('dryRun'))
+    .addOption(new Option('--wait', 'Wait until the disks can take bricks').conflicts('dryRun'))
     .addHelpText('after', example)
     .apiAction(add);
   group
@@ -113,7 +115,7 @@ async function add(run: Run, words: string[], { mount, dryRun, wait }: AddOption
   if (!wait) return;
   await followDeclaration(run, before, {
     phase: 'waiting for the disks',
-    findDifferences: () => findUnmounted(run, added),
+    findDifferences: async () => [...(await findUnmounted(run, added)), ...(await findOutside(run, added))],
   });
   for (const { server, path } of added.slots)
     run.terminal.complain(`The slot ${server}:${printable(path)} is ready.\n`);
@@ -129,7 +131,13 @@ async function findUnmounted({ client }: Run, { slots }: AddedDisksView): Promis
   const offered = await client.list('/v1/slots');
   return slots.flatMap(({ server, path }) => {
     const slot = offered.find((each) => each.server === server && each.path === path);
-    if (slot?.disk?.state === 'mounted' && slot.problem === null) return [];
+    if (slot?.problem === null && (slot.disk === null || slot.disk.state === 'mounted')) return [];
     return { sentence: `${server}:${path}: ${(slot?.problem ?? slot?.disk)?.sentence ?? 'not offered yet'}` };
   });
+}
+
+/** New servers join the pool after their disks are mounted, and can take bricks only then. */
+async function findOutside({ client }: Run, { work }: AddedDisksView): Promise<{ sentence: string }[]> {
+  if (!work.some(({ subject }) => subject === 'pool')) return [];
+  return (await client.get('/v1/cluster/diff')).differences.filter(({ subject }) => subject === 'pool');
 }
