@@ -164,16 +164,17 @@ export const volumeGates: Gates<GateName<'volume'>, GateQuestion> = {
   'heals-done': (question) => whyHealsPending(question.volume, observed(question)),
 };
 
+export function whyMoveUnsettled(whole: GateQuestion['volume']): string | null {
+  const { id, name } = whole.volume;
+  const server = serversOf(whole).find(({ gluster }) =>
+    gluster?.unsettledMoves?.some(({ volumeId }) => volumeId === id),
+  );
+  return server ? `an interrupted move of a file of ${name} is not settled yet on ${server.name}` : null;
+}
+
 export const layoutGates: Gates<GateName<'layout'>, GateQuestion> = {
   /** Other changes do not wait, because the move may need a brick to be started or replaced. */
-  'moves-settled': ({ volume }) => {
-    const server = serversOf(volume).find(({ gluster }) =>
-      gluster?.unsettledMoves?.some(({ volumeId }) => volumeId === volume.volume.id),
-    );
-    return server
-      ? `an interrupted move of a file of ${volume.volume.name} is not settled yet on ${server.name}`
-      : null;
-  },
+  'moves-settled': ({ volume }) => whyMoveUnsettled(volume),
 
   /** Without the observations of this gate, stranded clients would go unnoticed (hazards/clients-stranded.ts). */
   'clients-follow': () => null,

@@ -22,6 +22,7 @@ import { listBricks, listed } from '../cluster/wording.ts';
 import { onlyAwaitsEnd } from '../execution/concurrent-plans.ts';
 import { healBacklog, isBacklog } from '../gates/heal-backlog.ts';
 import { whyUnsupported } from '../gates/unsupported-volume.ts';
+import { whyMoveUnsettled } from '../gates/volume-gates.ts';
 import { policyOf } from '../plans/policy-of.ts';
 import { whyOtherRelease } from '../pool/one-release.ts';
 import { hasCrashed } from '../redundancy/crashed-bricks.ts';
@@ -113,6 +114,9 @@ function whyVolumeWaits(state: State, cluster: Cluster, whole: ClusterVolume): s
   if (outdated !== null) return outdated;
   if (freshReportsOf(cluster.servers, volume).some(isRebalancing))
     return 'a rebalance or a removal of bricks is running';
+  // Its copies can differ until then. A brick that is down may need a proof for its replacement.
+  const unsettled = whyMoveUnsettled(whole);
+  if (unsettled !== null && bricksOf(whole).every(({ isUp }) => isUp)) return unsettled;
   const repair = openPlansFor(state, volume).find(isRepairing);
   return repair === undefined ? whyNoScrub(whole) : `the repair ${repair.plan.id} is in progress`;
 }

@@ -136,7 +136,7 @@ for (const distribution of triedDistributions())
       const open = async () =>
         (await findings()).match(/^(brick-crashed.* changes of (three|judged|parts)|copies-differ).*/gm);
       await expect
-        .poll(open, { timeout: 120_000, interval: 1_000 })
+        .poll(open, { timeout: 240_000, interval: 1_000 })
         .toBeNull()
         .catch(async () =>
           expect.fail(

@@ -129,12 +129,15 @@ export async function openMoves(edges: HostEdges & WithRunner): Promise<Moves> {
   }
 
   async function settle(
-    { volume, volumeId, path }: Brick,
+    { volume, volumeId, path, crash }: Brick,
     { pause, runTask }: JobTools<void>,
   ): Promise<void> {
     for (const [at, pauseMs] of settlePausesMs.entries()) {
       const before = await openMoveAt(path);
       if (before === null) return;
+      // The scrub after a crash must know that at once. On another brick, the move may still be running.
+      if (crash !== undefined && !unsettled.has(path))
+        unsettled.set(path, { volumeId, message: 'a brick has crashed' });
       await pause(pauseMs);
       if ((await openMoveAt(path)) !== before) return;
       const input = { ...places, volume, volumeId, brick: path };

@@ -7,8 +7,10 @@ import { hourMs } from '../../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
 import { defaultPolicy } from '../../../../shared/model/policy/policy.ts';
+import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
+import { onServer } from '../../../support/clusters/cluster-builder.ts';
 import { clusterWith, difference, threeBricks } from '../../../support/reports/scrub-results.ts';
-import { healing, taskOn } from '../../../support/reports/section-changes.ts';
+import { gluster, healing, taskOn } from '../../../support/reports/section-changes.ts';
 import { ScrubbedPool } from './scrubbed-pool.ts';
 
 function slow(pool = new ScrubbedPool()): ScrubbedPool {
@@ -101,6 +103,21 @@ test('the few marks of a busy dispersed set do not pause it', () => {
   const pool = new ScrubbedPool(clusterWith({ kind: 'disperse', redundancy: 1 }));
   pool.bricks.gluster1 = { pendingHeals: 3, lingeringHeals: 2 };
   expect(pool.scrub().run().view().verdict).toBe('equal');
+});
+
+test('it waits for an interrupted move, whose copies can differ until it is settled', () => {
+  const pool = new ScrubbedPool();
+  const unsettledMoves = [{ volumeId: volumeIdOf('vol1'), message: 'a brick has crashed' }];
+  pool.spec = {
+    change: onServer(
+      'gluster2',
+      gluster(() => ({ unsettledMoves })),
+    ),
+  };
+  expect(pool.scrub().run().tasks()).toEqual([]);
+  expect(pool.view().running?.whyPaused).toContain('an interrupted move');
+  pool.spec = {};
+  expect(pool.run().view().verdict).toBe('equal');
 });
 
 test('a frozen cluster gets no order', () => {
