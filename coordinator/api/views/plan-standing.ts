@@ -8,6 +8,7 @@ import { movesFiles } from '../../../shared/model/plan/step.ts';
 import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { foreseeWaits } from '../../core/execution/foresee-waits.ts';
 import { whyPaused } from '../../core/execution/pause-plan.ts';
+import { goalMissed } from '../../core/execution/rules/move-rules.ts';
 import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing } from './standing.ts';
@@ -39,6 +40,8 @@ export function planStanding(record: PlanRecord, { state, cluster }: Seen): Stan
     return standing('waiting', 'quiet', { since, reason: `step ${at + 1}: ${next.message}` });
   }
   const since = status === 'paused' ? null : (endedAt ?? stop?.beganAt ?? startedAt ?? plan.writtenAt);
+  const missed = status === 'done' && steps.find((step) => step.message?.includes(goalMissed));
+  if (missed) return standing(planWords.done, 'warning', { since, reason: missed.message });
   return standing(planWords[status], severities[status], { since, reason: message });
 }
 

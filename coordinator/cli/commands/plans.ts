@@ -55,7 +55,10 @@ export const planList: List<PlanSummary> = {
 
 /** Returns a plan with its status in one line. */
 export function planLine({ id, standing, purpose, ...plan }: PlanSummary): string {
-  const work = standing.word === 'pausing' ? `: ${printable(standing.reason ?? '')}` : '';
+  const work =
+    ['pausing', 'done'].includes(standing.word) && standing.severity === 'warning'
+      ? `: ${printable(standing.reason ?? '')}`
+      : '';
   return `${id}: ${labelOf(standing)} (${purpose}${hasSizes(plan) ? `, ${growthOf(plan)}` : ''})${work}\n`;
 }
 

@@ -74,7 +74,7 @@ function describeBalance(balance: Balance, volume: ClusterVolume): string[] {
       ? `${formatDuration(assumedMs)} at ${formatBytes(assumed.bytesPerSecond)}/s`
       : `${formatDuration(expectedMs)} at the rate measured on this volume`;
   return [
-    `${describeFill(balance)}, and about ${inPercent(Math.min(...after))} each afterwards`,
-    `about ${files === null ? '' : `${counted(files, 'file')} with `}${formatBytes(movingBytes)} move in ${time}, the largest first; files that are in use or have hard links stay`,
+    `${describeFill(balance)}, and at best ${inPercent(Math.min(...after))} each afterwards`,
+    `up to ${files === null ? '' : `${counted(files, 'file')} with `}${formatBytes(movingBytes)} move in ${time}, the largest first; files stay if they are in use, have hard links, or have a name that GlusterFS assigns to their present subvolume`,
   ];
 }

@@ -1,6 +1,6 @@
 // Each object has one state, which is green only with evidence, and which the command prints as the page gets it.
 import { expect, test } from 'vitest';
-import { stepStanding } from '../../../coordinator/api/views/plan-standing.ts';
+import { planStanding, stepStanding } from '../../../coordinator/api/views/plan-standing.ts';
 import type { Standing } from '../../../coordinator/api/views/standing.ts';
 import { labelOf } from '../../../coordinator/columns/field.ts';
 import type { State } from '../../../coordinator/core/cluster/state.ts';
@@ -173,6 +173,24 @@ test('plans are found by the word that they show, and a step of an ended plan is
   expect(stepStanding(progress, { endedAt: morning } as never)).toMatchObject({
     word: 'interrupted',
     reason: 'last report: moved 7 files',
+  });
+});
+
+test.each([
+  ['moved 3 files (2 GiB)', 'good'],
+  ['moved 0 files (0 B); the goal is not met: 2 files are open', 'warning'],
+])('a rebalance that has %s is shown as %s', (message, severity) => {
+  const record = {
+    plan: {},
+    status: 'done',
+    steps: [{ status: 'done', message }],
+    endedAt: morning,
+    message: null,
+  };
+  expect(planStanding(record as never, {} as never)).toMatchObject({
+    word: 'done',
+    severity,
+    reason: severity === 'good' ? null : message,
   });
 });
 

@@ -8,7 +8,7 @@ const reasons = {
   large: 'they do not fit on the subvolume that the layout has for them',
   linked: 'they have hard links',
   crowded: 'they have too many hard links for the record of a move',
-  sticky: 'they have the mode 1000, which GlusterFS uses for its link files, and need another one',
+  sticky: 'they have the mode 1000 of the link files of GlusterFS; change it with chmod',
   open: 'they are open or locked',
   recent: 'they have just changed',
   touched: 'a client changed them during their move',

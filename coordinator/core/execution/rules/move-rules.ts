@@ -20,6 +20,7 @@ type Rebalance = StepOf<'rebalance'>;
 
 /** The report of an order follows within this time. */
 const continueAfterMs = 5_000;
+export const goalMissed = 'the goal is not met';
 const absent = { kind: 'absent' } as const;
 
 /** Each round of a step has its own ID, because an agent does not repeat a move that is done. */
@@ -126,7 +127,7 @@ function observe(step: Rebalance, cluster: Cluster): StepObservation {
     case 'done':
       return {
         kind: 'shown',
-        note: move.message === '' ? moved : `${moved}; the goal is not met: ${move.message}`,
+        note: move.message === '' ? moved : `${moved}; ${goalMissed}: ${move.message}`,
       };
     case 'failed':
       return failed(

@@ -77,22 +77,22 @@ describe('a preview', () => {
     return { change: onServer('gluster2', bricks({ walk })) };
   };
   test.each<[string, StateSpec, string]>([
-    ['without a scan', {}, 'about 40 GiB move in 13m 39s at 50 MiB/s'],
-    ['of equal files', scanned(900, []), 'about 400 files with 40 GiB move in 14m 59s at 50 MiB/s'],
+    ['without a scan', {}, 'up to 40 GiB move in 13m 39s at 50 MiB/s'],
+    ['of equal files', scanned(900, []), 'up to 400 files with 40 GiB move in 14m 59s at 50 MiB/s'],
     // The layout lets half of them leave.
     [
       'of a few large files',
       scanned(9_000, [20, 20, 20, 20]),
-      'about 2 files with 40 GiB move in 13m 40s at 50 MiB/s',
+      'up to 2 files with 40 GiB move in 13m 40s at 50 MiB/s',
     ],
     [
       'of large and small files',
       scanned(502, [20, 20]),
-      'about 201 files with 40 GiB move in 14m 19s at 50 MiB/s',
+      'up to 201 files with 40 GiB move in 14m 19s at 50 MiB/s',
     ],
   ])('estimates the files, bytes and time of a volume %s', (_, spec, sentence) => {
-    expect(preview(uneven, {}, spec).plan?.reasons.find((each) => each.startsWith('about'))).toBe(
-      `${sentence}, the largest first; files that are in use or have hard links stay`,
+    expect(preview(uneven, {}, spec).plan?.reasons.find((each) => each.startsWith('up to'))).toBe(
+      `${sentence}, the largest first; files stay if they are in use, have hard links, or have a name that GlusterFS assigns to their present subvolume`,
     );
   });
 
