@@ -237,6 +237,10 @@ export function msOf(time: string): number {
   return (numberIn(time) ?? 0) * 1000 + (numberIn(time, 8) ?? 0) / 1e6;
 }
 
+export function nsOf(time: string): bigint {
+  return BigInt.asIntN(64, BigInt(`0x${time.slice(0, 16)}`)) * 10n ** 9n + BigInt(`0x${time.slice(16)}`);
+}
+
 export function timeOfNs(ns: bigint): string {
   return numberAttribute(ns / 10n ** 9n) + numberAttribute(ns % 10n ** 9n);
 }

@@ -20,7 +20,7 @@ import {
 const onExt4: GuardedVolume = { name: 'old', shape: '', from: [1], to: [2], slot: '/bricks/ext4' };
 const volumes = [...guardedVolumes, onExt4];
 
-/** Halts the mover in the phase of /run/phase: before the call of GlusterFS, during its copying, or right after it. */
+/** Halts the mover in the phase of /run/phase: before the call of GlusterFS, during its copying, or right after it. `untimed` stands for the moment before GlusterFS sets the times. */
 const wrapper = `#!/bin/sh
 [ "$2" = trusted.distribute.migrate-data ] || exec /usr/bin/setfattr "$@"
 name=$(readlink "$5" | sed 's|.*/||; s|_.*||'); source=$(echo /bricks/*/$name-from)/$(readlink "$5" | sed 's|.*/mount/||')
@@ -31,6 +31,7 @@ case $(cat /run/phase) in
       grep -qs "^volume $name-dht" /proc/$mount/root/run/mortar-mount/part.vol && kill -STOP $mount
     done ;;
   after) /usr/bin/setfattr "$@" ;;
+  untimed) /usr/bin/setfattr "$@"; touch -m -d 2020-01-01 "$5" ;;
 esac
 touch /run/halted-$name; exec sleep 600
 `;
@@ -44,7 +45,7 @@ done
 umount -l $at`;
 
 interface Round {
-  readonly phase: 'before' | 'during' | 'after';
+  readonly phase: 'before' | 'during' | 'after' | 'untimed';
   /** None stands for a kill of the mover. */
   readonly cut: readonly number[];
   /** The side whose disks the kernel happens to write just before. */
@@ -59,6 +60,7 @@ interface Round {
 
 const all = [1, 2, 3];
 const usualRounds: readonly Round[] = [
+  { phase: 'untimed', cut: [] },
   { phase: 'during', cut: [] },
   { phase: 'during', cut: [2], isLinked: true },
   { phase: 'after', cut: all, synced: 'from', client: 'reads', isLinked: true },
@@ -279,9 +281,11 @@ for (const distribution of triedDistributions())
               return;
             }
             expect(names.toSorted(), volume.name).toEqual(namesOf(volume));
-            expect(await sh(volume, describeFile(`/mnt/${volume.name}/${path}`)), volume.name).toBe(
-              before[at],
+            const onBricks = await on(
+              all,
+              `getfattr -d -e hex -m mdata /bricks/*/${volume.name}-*/${path} 2>&- || true`,
             );
+            expect(await sh(volume, describeFile(`/mnt/${volume.name}/${path}`)), onBricks).toBe(before[at]);
             expect(copies.toSorted(), volume.name).toEqual([
               '',
               '750 '.repeat(volume.to.length * names.length),

@@ -1,8 +1,8 @@
 // Ends a move that has a record: after its call, after a kill, or after a power cut. It may be killed at any line and run again.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
-import { attribute } from '../../../brick/attributes.ts';
-import { attributeOf, setAttribute } from '../../../brick/system-calls.ts';
+import { attribute, nsOf } from '../../../brick/attributes.ts';
+import { attributeOf, setAttribute, setModifiedAt } from '../../../brick/system-calls.ts';
 import { withMounted } from '../../copies/executor/copy.ts';
 import { copyBeside, promoteCopy, undoMove } from './end-move.ts';
 import { type FileState, lacksData, readContent } from './file-state.ts';
@@ -93,6 +93,7 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
   const home = ending === 'undo' ? source : destination;
   await witness?.mend(home);
   await restoreCapability(record, home, work);
+  if (home === destination) await restoreTime(record, work);
   await syncBricks([source, destination].flatMap(work.bricksOf), work);
   // Clients can see the pin now, so it does not wait for the comparison.
   await removeNames(destination, [pinOf(record)], record, work);
@@ -129,6 +130,17 @@ async function restoreCapability(record: MoveRecord, home: string, work: MoveWor
   if (lacks.includes(true))
     await withMounted(home, { gfid }, work, ({ descriptor }) =>
       setAttribute(descriptor, attribute.capability, capability),
+    );
+}
+
+/** GlusterFS sets it only after the mode, so a copy can be in use without it. */
+async function restoreTime({ gfid, destination, state }: MoveRecord, work: MoveWork): Promise<void> {
+  if (state.mtime === '') return;
+  const times = await onEach(destination, { gfid }, work, ({ stats }) => stats.mtimeNs);
+  if (times.every((time) => time === nsOf(state.mtime))) return;
+  if ((await statesOn(destination, gfid, work)).every((now) => now !== null && now.ctime <= state.ctime))
+    await withMounted(destination, { gfid }, work, ({ descriptor }) =>
+      setModifiedAt(descriptor, nsOf(state.mtime)),
     );
 }
 
