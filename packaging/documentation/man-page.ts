@@ -25,16 +25,43 @@ A duration is compared with the time since or until a date: \\fIcreated<1h\\fR, 
 .PP
 With \\fB\\-o csv\\fR, sizes are in bytes, durations in seconds, and times in ISO 8601. \\fB\\-o name\\fR prints only names, one on each line.
 \\fB\\-o wide\\fR prints all columns, as without a terminal, and all details, such as each slot that was considered.
+.PP
+In CSV, text that a spreadsheet would calculate gets a leading apostrophe.
+.SH INPUT FILES
+Declarations, policies and simulations can be TOML, JSON or YAML. The settings of the daemons are always TOML. The encoding is UTF\\-8, or UTF\\-16 with a byte\\-order mark. In YAML, a text needs no quotes even if it looks like a number, such as 0755. Only \\fBnull\\fR and \\fB~\\fR need them.
+.PP
+A list may be written as one text, such as \\fB"defaults,_netdev,noatime"\\fR. Commas, semicolons and line ends separate its entries. Spaces also separate hosts, networks, recipients and days. Mount options that apply anyway are dropped.
+.PP
+Files, pipes and requests are refused if they exceed one of these limits:
+.TP
+.B Size
+4 MiB. A request other than a declaration may have 64 KiB, and a file with a password or signing key 4 KiB.
+.TP
+.B Nesting
+32 levels, including those of dotted keys.
+.TP
+.B Keys
+400,000 in all. A key may have 1,024 characters. The keys of the tables around it may have 256 together.
+.TP
+.B Lists
+10,000 entries in one list, and 1,050,000 in all.
+.TP
+.B Values
+520,000 characters each.
+.TP
+.B Time and memory for reading
+45 seconds and 650 MiB. This command allows 5 minutes and 2.2 GiB for YAML. An alias counts as a copy of its value.
 .SH JSON
 With \\fB\\-\\-json\\fR a command prints the response of the HTTP API as one JSON value. The coordinator documents all responses with examples
 at \\fI/docs\\fR, and for programs in \\fI/openapi.json\\fR. Lists are complete, in \\fIitems\\fR. \\fBmortar status\\fR returns \\fIhealth\\fR,
 \\fIservers\\fR, \\fIvolumes\\fR and the open \\fIplans\\fR. Later versions may add fields, but do not remove any.
+Objects have a \\fIstanding\\fR, which is the state that this command and the dashboard show. Its severity is never \\fIgood\\fR for a stale, muted, stopped or untested object.
 .PP
 \\fBmortar events\\fR and commands with \\fB\\-\\-watch\\fR print each value on one line. Errors are printed as text to standard error.
 .SH ENVIRONMENT
 .TP
 .B MORTAR_URL, MORTAR_FINGERPRINT
-Defaults for \\fB\\-\\-url\\fR and \\fB\\-\\-fingerprint\\fR. Without a URL, the command uses \\fIunix:/run/mortar\\-coordinator/api.sock\\fR if
+Defaults for \\fB\\-\\-url\\fR and \\fB\\-\\-fingerprint\\fR. A fingerprint is SHA\\-256, in hexadecimal digits or base64. Without a URL, the command uses \\fIunix:/run/mortar\\-coordinator/api.sock\\fR if
 that socket exists, otherwise \\fIhttp://127.0.0.1:7480\\fR.
 Separate the URLs of standby coordinators by commas. Over HTTPS, and unless \\fB\\-\\-url\\fR is given, the command learns further ones, keeps them in
 \\fI~/.local/state/mortar\\fR, and checks their certificates in the same way. With several, a change waits up to 30 seconds for a takeover.
