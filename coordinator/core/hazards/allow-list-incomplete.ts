@@ -33,7 +33,7 @@ export const allowListIncomplete: Hazard = {
   trigger: 'Bricks change while auth.allow lacks a server.',
   harm: 'Bricks can crash, or peers reject each other.',
   response:
-    'Updates the lists that it keeps first. With other lists, refuses replacements, and expansions if they have directories.',
+    'First updates a list that it maintains. With a list made by hand, refuses replacements, and also expansions if the list names directories.',
   advice: 'Run the command in the refusal.',
   effects: {
     add: [noAdd, update],

@@ -10,7 +10,7 @@ export const callsFailBriefly: Hazard = {
     'A client renames between directories at the moment when bricks change. Or it creates a file in a directory with a new layout while a subvolume is below cluster.min-free-disk.',
   harm: 'A call can fail with "Stale file handle" or an I/O error.',
   response:
-    'Changes the layouts of the busiest directories while clients are held. Does not detect the rest.',
+    'Changes the layouts of the busiest directories while clients are held. Does not detect failures elsewhere.',
   advice: 'Repeat the call, restart the program, or expand at a quiet time.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

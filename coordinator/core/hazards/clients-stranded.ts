@@ -12,7 +12,7 @@ export const clientsStranded: Hazard = {
   id: 'clients-stranded',
   trigger: 'Bricks change while a client reaches no glusterd.',
   harm: 'It misses files, and can silently lose writes.',
-  response: 'Only replaces bricks, even if the volume is full.',
+  response: 'Makes no change except replacing bricks, even if the volume is full.',
   advice: 'Remount the reported client.',
   guide: { page: 'recovery.md', heading: 'Stranded clients' },
   effects: { add: [hold], layout: [hold], move: [hold], remove: [hold], commit: [hold], replace: [risk] },

@@ -16,7 +16,7 @@ export const deletedOpenFiles: Hazard = {
   id: 'deleted-open-files',
   trigger: 'Bricks change while a deleted or replaced file is open.',
   harm: 'Its program loses the file.',
-  response: 'Keeps such files, except in a removal. Waits for those that it cannot keep, or names them.',
+  response: 'Keeps such files usable, except in a shrink. If it cannot keep one, waits for it or names it.',
   advice: 'Close the files that a plan names.',
   guide: { page: 'risks.md', heading: 'Clients during an expansion' },
   effects: { add: [ofReplaced], layout: [], move: [], remove: [ofAll], commit: [], replace: [ofReplaced] },

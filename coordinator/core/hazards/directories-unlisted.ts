@@ -5,7 +5,7 @@ import type { Hazard } from './hazard.ts';
 export const directoriesUnlisted: Hazard = {
   id: 'directories-unlisted',
   trigger: 'A fix-layout or rebalance creates directories on new bricks.',
-  harm: 'A few can vanish from listings, with intact content.',
+  harm: 'A few directories can vanish from listings, although their content is intact.',
   response: 'Creates them beforehand when it adds bricks.',
   advice: 'Add bricks only with Mortar.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },

@@ -40,7 +40,7 @@ export const filesHidden: Hazard = {
   appliesTo: (situation) => isOn(situation) || isDeclaredOn(situation),
   trigger: 'Files move or the layout changes while cluster.lookup-optimize is on.',
   harm: 'Clients can miss some intact files.',
-  response: 'Turns it off first. If it is declared, moves no files.',
+  response: 'Turns the option off first. If it is declared as on, moves no files.',
   advice: 'Leave it off.',
   effects: { add: [], layout: onLayout, move: onMove, remove: onMove, commit: [], replace: [] },
   findings: findHiddenFiles,

@@ -7,7 +7,7 @@ export const fragmentsTorn: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed brick is healed while its disk fills up.',
   harm: 'Files can read wrong without an error.',
-  response: 'Starts only heals that fit, unless approved. Scrubs the content afterwards.',
+  response: 'Starts a heal that may not fit only with an approval. Scrubs the content afterwards.',
   advice: 'Repair `copies-differ`, and keep the other bricks.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

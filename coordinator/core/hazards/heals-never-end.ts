@@ -8,7 +8,7 @@ export const healsNeverEnd: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'Bricks of a dispersed volume fail in turn, or all crash.',
   harm: 'Some entries never heal, and can give I/O errors or incomplete listings.',
-  response: 'Resumes the heals of directories. Only a scrub finds the rest.',
+  response: 'Resumes the heals of directories. Only a scrub finds other such entries.',
   advice: 'Scrub, and repair `copies-differ`.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };

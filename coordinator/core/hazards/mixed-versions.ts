@@ -15,7 +15,7 @@ export const mixedVersions: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed volume runs on both GlusterFS 10 and 11.',
   harm: 'Renames can fail, and files lose redundancy.',
-  response: 'Only replaces bricks, with a warning.',
+  response: 'Makes no change except replacing bricks, and warns of that.',
   advice: 'Stop the volume for the upgrade.',
   effects: { add: [hold], layout: [hold], move: [hold], remove: [hold], commit: [hold], replace: [risk] },
   findings({ volume }) {

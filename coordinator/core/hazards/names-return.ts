@@ -9,7 +9,7 @@ export const namesReturn: Hazard = {
   id: 'names-return',
   appliesTo: ({ volume: { volume } }) => volume.kind === 'replicate' || volume.kind === 'arbiter',
   trigger: 'A replica misses the removal of two hard links, or two replicas fail in turn.',
-  harm: 'Old names can return.',
+  harm: 'Deleted names can return.',
   response: 'Scrubs report them while the copies differ.',
   advice: 'Delete them again.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },

@@ -19,7 +19,7 @@ export const rebalanceDeletesFiles: Hazard = {
   id: 'rebalance-deletes-files',
   versions: { name: '11.0', includes: losesDataInRebalance },
   trigger: 'Files move.',
-  harm: 'Some can be deleted.',
+  harm: 'Some files can be deleted.',
   response: 'Moves no files.',
   advice: 'Upgrade to GlusterFS 11.1.',
   effects: { add: [], layout: [], move: [refusal], remove: [refusal], commit: [], replace: [] },

@@ -19,9 +19,9 @@ const refusal = refuse(({ volume, leaving = [] }) => {
 
 export const rootAttributesLost: Hazard = {
   id: 'root-attributes-lost',
-  trigger: 'Bricks are added while the root has an ACL or quota.',
-  harm: 'They can refuse some users, and ignore the quota.',
-  response: 'Copies both. Refuses removals that would lose them.',
+  trigger: 'Bricks are added while the top directory has an ACL or quota.',
+  harm: 'The new bricks can refuse some users, and ignore the quota.',
+  response: 'Copies the ACL and the quota. Refuses a shrink that would lose them.',
   advice: 'Follow the finding after adding bricks by hand.',
   effects: { add: [], layout: [], move: [], remove: [refusal], commit: [refusal], replace: [] },
   findings: ({ volume }) => [...findMissingAcl(volume), ...findMissingQuota(volume)],

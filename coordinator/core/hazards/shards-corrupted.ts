@@ -13,7 +13,7 @@ export const shardsCorrupted: Hazard = {
   id: 'shards-corrupted',
   appliesTo: ({ volume }) => isSharded(volume.volume) || hasShards(volume),
   trigger: 'Sharded files move after a stopped removal.',
-  harm: 'They can be corrupted.',
+  harm: 'The files can be corrupted.',
   response: 'Never rebalances or shrinks a sharded volume.',
   advice: 'Enlarge its disks, or replace its bricks.',
   effects: { add: [], layout: [], move: [noMove], remove: [noRemoval], commit: [], replace: [] },

@@ -11,7 +11,7 @@ export const shardsDiverted: Hazard = {
   trigger: 'A sharded subvolume is below cluster.min-free-disk.',
   harm: 'Writes can fail with "Stale file handle".',
   response: 'Reports it.',
-  advice: 'Enlarge its disks. A limit of 1% gains time.',
+  advice: 'Enlarge its disks. To gain time, set that option to 1%.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
   findings: findDivertedShards,
 };

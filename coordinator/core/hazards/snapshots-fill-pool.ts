@@ -12,7 +12,7 @@ export const snapshotsFillPool: Hazard = {
   id: 'snapshots-fill-pool',
   appliesTo: ({ volume }) => hasSnapshots(volume),
   trigger: 'Files of a volume with snapshots move.',
-  harm: 'They take space twice.',
+  harm: 'The moved files take space twice.',
   response: 'Warns.',
   advice: 'Delete snapshots first.',
   effects: { add: [], layout: [], move: [risk], remove: [risk], commit: [], replace: [] },

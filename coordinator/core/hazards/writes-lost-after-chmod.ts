@@ -10,7 +10,7 @@ export const writesLostAfterChmod: Hazard = {
   id: 'writes-lost-after-chmod',
   trigger: 'A program runs chmod on a moving file.',
   harm: 'Later writes can be lost without an error.',
-  response: 'Undoes the move of such a file, or names it if that was too late.',
+  response: 'Undoes the move of such a file. If it is too late for that, names the file.',
   advice: 'Pause programs that change permissions.',
   effects: { add: [], layout: [], move: [lastMoment], remove: [lastMoment], commit: [], replace: [] },
 };

@@ -65,11 +65,11 @@ export const Policy = Strict({
   ),
   holdSeconds: seconds(
     604_800,
-    'How long the threshold must stay crossed before a plan is created. The default follows AWS RDS: a single bad sample or a large temporary file should not cause an expansion',
+    'How long the threshold must stay crossed before a plan is created. Reason for the default: a single bad sample or a large temporary file should not cause an expansion',
   ),
   cooldownSeconds: seconds(
     2_592_000,
-    'Minimum time from the end of one expansion, even a failed one, to the next. The default (6h) follows AWS RDS: new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
+    'Minimum time from the end of one expansion, even a failed one, to the next. Reason for the default (6h): new files reach the new bricks before the volume is judged again. Without a cooldown, a volume can expand to its limit within minutes',
   ),
   target: Strict({
     freePercent: percent(
@@ -78,7 +78,7 @@ export const Policy = Strict({
   }),
   emergency: Strict({
     freePercent: percent(
-      'Below this percentage of free space or inodes, the hold time is only 10s, and one expansion may start during the cooldown. 0 disables this. Reason for the default: a volume can fill up during the cooldown, and at 0% writes fail',
+      'Below this percentage of free space or inodes, `holdSeconds` is replaced by 10s, and one expansion may start during the cooldown. 0 disables this. Reason for the default: a volume can fill up during the cooldown, and at 0% writes fail',
     ),
   }),
   limits: Strict({
@@ -110,12 +110,12 @@ export const Policy = Strict({
   longWork: Strict({
     outsideWindow: OneOf(outsideWindowKinds, {
       description:
-        'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes, because GlusterFS cannot resume it. Heals never wait, because a copy is missing until they are done. Reason for the default: long work loads all disks of the volume for hours',
+        'What a running plan does if its next step is long work (a fix-layout, or moving files) and the window is closed: `wait` until it opens, or `start` at once. In an emergency it starts at once. Work in progress continues when the window closes. Heals never wait, because a copy is missing until they are done. Reason for the default: long work loads all disks of the volume for hours',
     }),
     throttle: Nullable(
       OneOf(throttles, {
         description:
-          'Speed at which files are moved. A rebalance moves one file at a time, and with `lazy` rests twice as long after each. In a removal, `lazy` moves one file at a time on each server, `normal` two, `aggressive` four or more. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
+          'Speed at which files are moved. With `lazy`, Mortar rests after each file for twice as long as its move took. With `normal` and `aggressive`, it does not rest. Plans that move files set the volume option cluster.rebal-throttle to this value, and it stays set. `none` does not change the option, whose default in GlusterFS is `normal`',
       }),
     ),
   }),
@@ -149,7 +149,7 @@ export const Policy = Strict({
     ),
     intervalSeconds: seconds(
       31_536_000,
-      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. If the last one succeeded, neither does the first one after subvolumes were added. In an emergency, a rebalance may start early to relieve the fullest subvolume. Reason for the default (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
+      'Minimum time from the end of one rebalance, even a failed one, to the start of the next. The rebalance at the end of an expansion does not wait. The first rebalance after an expansion does not wait either, if the previous one succeeded. In an emergency, a rebalance may start early to relieve the fullest subvolume. Reason for the default (7d): the effect shows in a week of use, and files that cannot move are not tried again every day',
     ),
     window: Nullable(
       windowOf(
@@ -171,7 +171,7 @@ export const Policy = Strict({
   restart: Strict({
     crashed: OneOf(['off', 'auto', 'on'] as const, {
       description:
-        'Restart crashed bricks and self-heal daemons: `auto` with `mode=auto`, `on` also with `mode=plan`',
+        'Whether Mortar restarts crashed bricks and self-heal daemons without approval. `off`: never. `auto`: only with `mode=auto`. `on`: also with `mode=plan`',
     }),
   }),
   snapshots: Strict({
@@ -192,12 +192,12 @@ export const Policy = Strict({
   }),
   scrub: Strict({
     intervalSeconds: interval('Time between scrubs of metadata'),
-    contentIntervalSeconds: interval('The same with content'),
+    contentIntervalSeconds: interval('Time between scrubs of content'),
     bytesPerSecond: Nullable(
       Type.Integer({
         minimum: 65_536,
         'x-kind': 'byte-count',
-        description: 'Per brick; each name counts as 32 KiB',
+        description: 'Maximum speed at which a scrub reads each brick. Each file name counts as 32 KiB',
       }),
     ),
   }),
@@ -227,7 +227,7 @@ export const Policy = Strict({
   }),
   rebalance: OneOf(rebalanceKinds, {
     description:
-      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a fix-layout and a rebalance. With `mode=auto`, it starts without approval, whatever `balance.mode` is. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients would not find some files',
+      'Last step of an expansion. `layout`: a fix-layout, without which existing directories do not use the new bricks; files move only if `balance.mode` allows it and a subvolume needs space. `data`: a fix-layout and a rebalance. With `mode=auto`, it starts without approval, whatever `balance.mode` is. `none`: nothing. Files are never moved in sharded volumes or on GlusterFS 11.0, because a rebalance can damage them there. Before files move, and usually before a fix-layout, cluster.lookup-optimize is turned off. It stays off, because clients could otherwise miss some files',
   }),
 });
 export type Policy = Static<typeof Policy>;

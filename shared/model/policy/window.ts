@@ -30,7 +30,7 @@ export function windowOf(days: string, to: string) {
 }
 
 export const MaintenanceWindow = windowOf(
-  'Days on which the window for automatic changes opens. While it is closed, `mode=auto` starts no plan. For running plans, see `longWork.outsideWindow`. Operators can approve plans at any time. `window=none`, the default, means always. Reason for the default: adding bricks interrupts no client, but a full volume does',
+  'Days on which the window for automatic changes opens. While it is closed, `mode=auto` starts no plan. For running plans, see `longWork.outsideWindow`. Operators can approve plans at any time. `window=none`, the default, means always. Reason for the default: adding bricks only delays clients for seconds, but a full volume stops them',
   'When the window closes, as HH:MM in UTC. 24:00 is the end of the day. If it is earlier than `from`, the window closes on the next day',
 );
 export type MaintenanceWindow = Static<typeof MaintenanceWindow>;

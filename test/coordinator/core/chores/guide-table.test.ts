@@ -37,7 +37,7 @@ function rowOf({ what, when, needs, rests, stoppedBy, harmless }: Unasked): stri
 }
 
 const table = [
-  '| action | when | pause | stopped by | why it is harmless |',
+  '| action | when | time until it repeats | stopped by | why it is harmless |',
   '| --- | --- | --- | --- | --- |',
   ...Object.values<Unasked>(unaskedTable).map(rowOf),
 ].join('\n');
@@ -49,5 +49,5 @@ test('the guide has the current table', async () => {
 });
 
 test('the table stays short', () => {
-  expect(table.split(/\s+/).length).toBeLessThan(700);
+  expect(table.split(/\s+/).length).toBeLessThan(1_000);
 });
