@@ -5,7 +5,7 @@ import { Value } from 'typebox/value';
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { isRecord } from '../../../shared/lib/merge-patch.ts';
-import { Tested } from '../../../shared/model/findings/notification.ts';
+import { Tested, targetNameForm } from '../../../shared/model/findings/notification.ts';
 import { changedSettings } from '../../../shared/model/policy/policy-settings.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import { configProblems } from '../../../shared/runtime/config-problems.ts';
@@ -23,7 +23,7 @@ import { ListedTarget, listTarget } from '../views/notification-view.ts';
 
 const params = Strict({
   name: Type.String({
-    pattern: '^[a-z0-9][a-z0-9-]{0,62}$',
+    pattern: targetNameForm.source,
     description: 'Name of the target: lower-case letters, digits and “-”',
   }),
 });

@@ -106,6 +106,13 @@ async function addTarget(
   { replace }: Options,
   readSettings: () => Promise<object>,
 ): Promise<void> {
+  // The name is part of the request's path, which the audit log keeps. A URL in its place would stay there.
+  const { targetNameForm } = await import('../../../shared/model/findings/notification.ts');
+  if (!targetNameForm.test(name))
+    throw new MortarError(
+      'bad-input',
+      'invalid name of the target: use up to 63 lower-case letters, digits and "-", such as chat',
+    );
   const { items } = await run.client.get('/v1/notifications');
   if (!replace && items.some((target) => target.name === name))
     throw new MortarError('conflict', `the target ${name} already exists; to overwrite it, add --replace`);
@@ -121,6 +128,7 @@ async function readSecret({ terminal }: Run, what: string, option: string, file 
   const text = await (file === '-'
     ? (terminal.ask?.(`Enter the ${what} (not shown): `, true) ?? readStandardInput())
     : readInputText(file));
-  if (text.trim() !== '') return text.trim();
+  // Spaces can be part of a password.
+  if (text.trim() !== '') return what === 'password' ? text.replace(/[\r\n]+$/, '') : text.trim();
   throw new MortarError('bad-input', `the ${what} is empty: pass it on standard input, or with ${option}`);
 }

@@ -89,3 +89,5 @@ export type Notified = Static<typeof Notified>;
 /** The result of a test. `problem` is null if it succeeded. */
 export const Tested = Type.Object({ name: Type.String(), problem: Nullable(Type.String()) });
 export type Tested = Static<typeof Tested>;
+
+export const targetNameForm = /^[a-z0-9][a-z0-9-]{0,62}$/;

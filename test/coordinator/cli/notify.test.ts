@@ -65,9 +65,9 @@ test('a webhook is added from standard input, shown without its URL, replaced an
 
 test('an email target gets its password at a question', async () => {
   const line = `add email ops ${mail} --to bo@example.org,cy@example.org --port 9 --user u --codes brick-down`;
-  expect(await notify(line, 'pass word')).toMatchObject({ code: 0, stderr: '' });
+  expect(await notify(line, 'pass word \n')).toMatchObject({ code: 0, stderr: '' });
   expect(served.notifying.own().get('ops')?.email).toMatchObject({
-    ...{ port: 9, tls: 'starttls', password: 'pass word', codes: ['brick-down'] },
+    ...{ port: 9, tls: 'starttls', password: 'pass word ', codes: ['brick-down'] },
     to: ['ann@example.org', 'bo@example.org', 'cy@example.org'],
   });
   await notify('remove ops');
@@ -78,7 +78,8 @@ test.each([
   ['add webhook a', 'k4xg', /url/],
   ['add webhook a --format xml', hook, /format must be "data"/],
   ['add webhook a --codes brick-dwon', hook, /brick-down/],
-  ['add webhook A_', hook, /name/],
+  ['add webhook A_', hook, /name.*lower-case/],
+  [`add webhook ${hook}`, hook, /name.*lower-case/],
   ['add webhook a --secret-file -', hook, /only one secret/],
   [`add webhook a --url ${hook}`, hook, /--url names the coordinator/],
   [`add email a ${mail} --port many`, '', /port/],
@@ -87,6 +88,6 @@ test.each([
 ])('"%s" with "%s" is refused', async (line, answer, error) => {
   const ended = await notify(line, answer);
   expect(ended).toMatchObject({ code: 1, stderr: expect.stringMatching(error) });
-  expect(ended.stderr).not.toContain('k4xg');
+  expect(ended.stderr + (await served.api.inject('/v1/audit')).body).not.toContain('k4xg');
   expect(served.notifying.own().size).toBe(0);
 });
