@@ -28,8 +28,8 @@ export function renderNextSteps({ servers, disks, findings, hasTarget }: Adopted
       'server install',
     );
   const blank = disks.filter(isUsable).map(({ server, device }) => `${server}:${device}`);
-  const empty = servers.flatMap(({ name, filesystems, slotList }) =>
-    (filesystems ?? [])
+  const empty = servers.flatMap(({ name, isFresh, filesystems, slotList }) =>
+    (isFresh ? (filesystems ?? []) : [])
       .filter((each) => isEmpty(each) && !slotList?.some(({ mountPoint }) => mountPoint === each.mountPoint))
       .map(({ mountPoint }) => `${name}:${mountPoint}`),
   );

@@ -1,5 +1,5 @@
-// Adds blank disks to the declaration, as an operator would in cluster.toml. The result passes the checks of any declaration, and the
-// server checks each disk again before it formats it.
+// Adds blank disks and mounted filesystems to the declaration, as an operator would in cluster.toml. The result passes the checks of any
+// declaration, and the server checks each disk again before it formats it.
 import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { isWithin } from '../../../shared/lib/mount-table.ts';
 import { declarationProblems } from '../../../shared/model/declared/declaration-problems.ts';
@@ -44,6 +44,11 @@ export interface DeclaredDisks {
   readonly sideEffects: readonly DeclarationChange[];
 }
 
+interface NewSlot {
+  readonly machine: DeclaredServer;
+  readonly path: AbsolutePath;
+}
+
 interface Refusal {
   readonly why: string;
   readonly code?: 'not-found';
@@ -64,34 +69,25 @@ export function declareDisks(
   for (const { server: name, device, mount } of wanted) {
     const server = serverNamed(cluster, name);
     if (server === undefined) return { code: 'not-found', why: noSuchServer({ state, cluster }, name) };
-    const filesystem = server.filesystems.find(({ mountPoint }) => mountPoint === device);
-    if (filesystem !== undefined) {
-      const offered = withFilesystem(declared, server, filesystem, mount, cluster);
-      if ('why' in offered) return { why: `cannot add ${name}:${device}: ${offered.why}` };
-      declared = offered;
-      slots.push({ server: name, path: filesystem.mountPoint });
-      continue;
-    }
-    const disk = findNamed(server, device, cluster);
-    if ('why' in disk) return disk;
-    const subject = `${name}:${disk.device}`;
+    const found = findNamed(server, device, cluster);
+    if ('why' in found) return found;
+    const isMounted = 'mountPoint' in found;
+    const subject = `${name}:${isMounted ? found.mountPoint : found.device}`;
     if (taken.has(subject)) return { why: `${subject} is listed twice` };
     taken.add(subject);
     const known = declared.servers.find((each) => each.name === name);
     const machine = known ?? declareServer(server, declared, cluster);
     if ('why' in machine) return machine;
-    const why = whyNotAdded(disk, machine, server, cluster);
-    const path = why === null ? chooseMount(mount, machine, server, cluster) : { why };
-    if (typeof path !== 'string') return { why: `cannot add ${subject}: ${path.why}` };
-    const changed = {
-      ...machine,
-      disks: [...(machine.disks ?? []), { ...marksOf(disk, server), mount: path }],
+    const added = isMounted
+      ? withFilesystem(machine, found, mount, server, cluster)
+      : withDisk(machine, found, mount, server, cluster);
+    if ('why' in added) return { why: `cannot add ${subject}: ${added.why}` };
+    const { servers } = declared;
+    declared = {
+      ...declared,
+      servers: known ? servers.with(servers.indexOf(known), added.machine) : [...servers, added.machine],
     };
-    const servers = known
-      ? declared.servers.map((each) => (each === known ? changed : each))
-      : [...declared.servers, changed];
-    declared = { ...declared, servers };
-    slots.push({ server: name, path });
+    slots.push({ server: name, path: added.path });
   }
   const isJoining = cluster.servers.some(
     (each) => !isInPool(each) && slots.some(({ server }) => server === each.name),
@@ -128,13 +124,16 @@ export function withServers(
   return declared;
 }
 
-function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenDisk | Refusal {
+function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenDisk | Filesystem | Refusal {
   const { name, isFresh, role, state } = server;
   if (role !== 'server') return { why: `${name} is a client: declare it as a server in cluster.toml first` };
   if (!isFresh) return { why: `${name} is offline, so its disks cannot be checked` };
   const { inventory, slots } = state.report.sections;
   if (seen(inventory) === null || seen(slots) === null)
     return { why: `the disks of ${name} are unknown; see: mortar servers ${name}` };
+  const path = word.replace(/(?<=.)\/+$/, '');
+  const filesystem = server.filesystems.find(({ mountPoint }) => mountPoint === path);
+  if (filesystem !== undefined) return filesystem;
   const named = disksOf(server).filter(
     ({ device, links, serials }) =>
       device === `/dev/${word}` || [device, ...links, ...serials].includes(word),
@@ -142,32 +141,39 @@ function findNamed(server: ClusterServer, word: string, cluster: Cluster): SeenD
   if (named.length > 1)
     return { why: `${listDevices(named)} of ${name} have the serial number ${word}: use the path` };
   const blank = listDevices(freeDisks(server, cluster)) || 'none';
-  return named[0] ?? { code: 'not-found', why: `${name} has no disk ${word}; blank there: ${blank}` };
+  const what = /^\/(?!dev\/)/.test(word) ? 'filesystem for bricks mounted on' : 'disk';
+  return named[0] ?? { code: 'not-found', why: `${name} has no ${what} ${word}; blank there: ${blank}` };
+}
+
+function withDisk(
+  machine: DeclaredServer,
+  disk: SeenDisk,
+  mount: AbsolutePath | undefined,
+  server: ClusterServer,
+  cluster: Cluster,
+): NewSlot | Refusal {
+  const why = whyNotAdded(disk, machine, server, cluster);
+  const path = why === null ? chooseMount(mount, machine, server, cluster) : { why };
+  if (typeof path !== 'string') return path;
+  const disks = [...(machine.disks ?? []), { ...marksOf(disk, server), mount: path }];
+  return { machine: { ...machine, disks }, path };
 }
 
 /** Offers a mounted filesystem as it is. */
 function withFilesystem(
-  declared: DeclaredCluster,
-  server: ClusterServer,
-  { mountPoint, isRoot }: Filesystem,
+  machine: DeclaredServer,
+  { mountPoint: path, isRoot, isReadOnly }: Filesystem,
   mount: AbsolutePath | undefined,
+  server: ClusterServer,
   cluster: Cluster,
-): DeclaredCluster | Refusal {
+): NewSlot | Refusal {
   if (mount !== undefined) return { why: 'it is mounted already, so it takes no other mount point' };
-  if (server.role !== 'server') return { why: `${server.name} is a client` };
   if (isRoot) return { why: 'it is the root filesystem, which needs a root_slot' };
-  const known = declared.servers.find(({ name }) => name === server.name);
-  const machine = known ?? declareServer(server, declared, cluster);
-  if ('why' in machine) return machine;
   const offered = [...slotsOf(machine), ...slotsOfServer(cluster, server.name).map(({ slot }) => slot)];
-  const slot = offered.find((each) => each.mountPoint === mountPoint);
+  const slot = offered.find(({ mountPoint }) => mountPoint === path);
   if (slot !== undefined) return { why: `it already belongs to the slot ${slot.path}` };
-  const changed = { ...machine, slots: [...(machine.slots ?? []), mountPoint] };
-  const { servers } = declared;
-  return {
-    ...declared,
-    servers: known ? servers.with(servers.indexOf(known), changed) : [...servers, changed],
-  };
+  if (isReadOnly) return { why: 'it is mounted read-only' };
+  return { machine: { ...machine, slots: [...(machine.slots ?? []), path] }, path };
 }
 
 function listDevices(disks: readonly SeenDisk[]): string {

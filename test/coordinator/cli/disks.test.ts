@@ -40,7 +40,13 @@ function withSpare({ sections, ...report }: Report): Report {
     deviceNumber: '9:9',
     isRoot: false,
   };
-  const value = [...seenValue(sections.filesystems), spare];
+  const locked = {
+    ...spare,
+    mountPoint: '/srv/locked' as AbsolutePath,
+    deviceNumber: '9:8',
+    isReadOnly: true,
+  };
+  const value = [...seenValue(sections.filesystems), spare, locked];
   return { ...report, sections: { ...sections, filesystems: { kind: 'seen', seenAt: morning, value } } };
 }
 
@@ -129,7 +135,7 @@ test('each disk is declared once, by its most lasting name, beside earlier ones'
 
 test('a mounted filesystem becomes a slot without formatting, and only once', async () => {
   const { mortar, declared } = await serve();
-  const added = await mortar('disk add gluster1:/srv/spare', 'n');
+  const added = await mortar('disk add gluster1:/srv/spare/', 'n');
   expect(added).toMatchObject({ code: 0, stdout: expect.not.stringContaining('formatted') });
   const [server] = (await declared()).servers;
   expect(server).toMatchObject({ name: 'gluster1', slots: ['/srv/spare'] });
@@ -141,6 +147,9 @@ test.each([
   ['disk add gluster1:/bricks/b2', /already belongs to the slot \/bricks\/b2/],
   ['disk add gluster1:/srv/spare --mount /srv/other', /mounted already/],
   ['disk add gluster1:/', /root filesystem/],
+  ['disk add gluster1:/srv/locked', /read-only/],
+  ['disk add gluster4:/srv/spare', /offline/],
+  ['disk add gluster1:/srv/spare/bricks', /no filesystem for bricks mounted on/],
   ['disks gluster9', /gluster9/],
   ['disk add /dev/sde', /expected SERVER:DEVICE/],
   ['disk add gluster9:sde', /gluster9/],

@@ -58,7 +58,10 @@ test('only disks and filesystems that can become slots are offered', () => {
     filesystem('/boot', 3),
     { mountPoint: '/data/hanging', type: 'xfs', error: 'no response' },
   ];
-  const servers = [{ name: 'a' }, { name: 'b', filesystems, slotList: [{ mountPoint: '/data/slot' }] }];
+  const servers = [
+    { name: 'a', isFresh: false, filesystems },
+    { name: 'b', isFresh: true, filesystems, slotList: [{ mountPoint: '/data/slot' }] },
+  ];
   expect(commandsOf({ servers, disks })).toEqual([
     'mortar disk add a:/dev/sdb',
     'mortar disk add b:/data/empty b:/data/ext4',
