@@ -64,7 +64,9 @@ async function replace(run: Run, subject: string, word: string, options: Replace
   const preview = await requestPlan(run, path, wanted);
   const isPossible = preview.decision.kind === 'proposed';
   if (!isPossible) run.terminal.exitWith(2);
-  if (!isPossible || options.dryRun) return run.show(preview, renderPreview);
+  // The choices of the guidance are options of `mortar repair`.
+  if (!isPossible || options.dryRun)
+    return run.show(preview, ({ guidance: _, ...rest }, width, isWide) => renderPreview(rest, width, isWide));
   const created = await requestPlan(run, path, wanted, true);
   const { id, hash } = present(created.proposed, 'the created plan');
   const { width } = run.terminal;

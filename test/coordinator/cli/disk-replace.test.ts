@@ -19,9 +19,10 @@ async function replace(line: string, state: LostDisk['state'], answer?: string, 
     }),
   );
   onTestFinished(() => served.api.close());
-  const ended = await runMortar(['disk', 'replace', ...line.split(' ')], { url, answer });
+  const again = () => runMortar(['disk', 'replace', ...line.split(' ')], { url, answer });
+  const ended = await again();
   await served.settle();
-  return { ...ended, orders: served.orders.map(({ step }) => step.kind), ...stored(served.store) };
+  return { ...ended, again, orders: served.orders.map(({ step }) => step.kind), ...stored(served.store) };
 }
 
 test.each(['/dev/sdx', 'sdx', 'WD-2'])('swaps a failed disk for %s', async (device) => {
@@ -58,4 +59,13 @@ test.each([
   const ended = await replace(line, 'failed');
   expect(ended).toMatchObject({ code, plans: [] });
   expect(ended.stdout + ended.stderr).toContain(words);
+  expect(ended.stdout).not.toContain('--device');
+});
+
+test('a repeated command names the plan that is in progress', async () => {
+  const { again } = await replace(`${lostSubject} sdx`, 'failed');
+  expect(await again()).toMatchObject({
+    code: 2,
+    stdout: expect.stringMatching(/^blocked: .*: repair-\S+ is already repairing it\n$/),
+  });
 });

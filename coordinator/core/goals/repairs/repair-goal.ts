@@ -46,6 +46,14 @@ export function previewRepair(context: RepairContext): Preview {
   if (repair === undefined)
     return answerWithoutPlan({ kind: 'blocked', what, reasons: [whyManual(finding)] });
   const draft = repair.draft(context);
+  // A running plan has taken the places that another draft needs.
+  const running = runningPlans(context.state).find(({ plan }) => repairsFinding(plan.goal, finding));
+  if ('refusal' in draft && running !== undefined)
+    return answerWithoutPlan({
+      kind: 'blocked',
+      what,
+      reasons: [`${running.plan.id} is already repairing it`],
+    });
   const preview =
     'refusal' in draft
       ? answerWithoutPlan({ ...draft, kind: 'blocked', what, reasons: [draft.refusal] })
