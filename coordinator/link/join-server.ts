@@ -1,5 +1,6 @@
 // The HTTPS port for joining servers and for members that renew their credentials, because neither may have access to the bus yet. It
-// also answers a greeting, and new or removed coordinators, and offers the agent's packages. Callers with too many refused requests are blocked for a while.
+// also answers a greeting, and new or removed coordinators, and offers the agent's packages. Callers with too many refused
+// requests are blocked for a while.
 
 import { open } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -36,13 +37,14 @@ export interface JoinServerOptions {
   membership: Pick<Membership, 'join' | 'renew' | 'leave'>;
   /** The questions of other coordinators. */
   groupQuestions?: Questions;
+  archivePath?: string;
   clock: Clock;
   log: Log;
 }
 
 /** Listens on `host` and `port` until the returned function is called. Throws MortarError('conflict') if the port cannot be opened. */
 export async function serveJoins(options: JoinServerOptions): Promise<() => Promise<void>> {
-  const { host, port, certificate, membership, clock, log } = options;
+  const { host, port, certificate, membership, archivePath = agentArchive.path, clock, log } = options;
   const refusals = createMinuteCounts();
   const questions: Questions = {
     ...options.groupQuestions,
@@ -61,7 +63,8 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
       return say(response, 429, { problem: 'too many refusals; wait a minute' });
     if (request.method === 'GET' && request.url === '/') return say(response, 200, greeting());
     try {
-      if (request.method === 'GET' && request.url === agentArchive.url) return await sendArchive(response);
+      if (request.method === 'GET' && request.url === agentArchive.url)
+        return await sendArchive(archivePath, clock.now(), response);
       if (ask === undefined) throw new MortarError('not-found', 'there is no such question');
       const tooLarge = () => new MortarError('too-large', 'the question is too long');
       say(response, 200, await ask(await readBody(request, maxBodyBytes, tooLarge)));
@@ -103,9 +106,10 @@ export async function serveJoins(options: JoinServerOptions): Promise<() => Prom
     });
 }
 
-async function sendArchive(response: ServerResponse): Promise<void> {
-  await using file = await unlessMissing(open(agentArchive.path));
-  if (file === null) throw new MortarError('not-found', 'no packages are offered');
+async function sendArchive(path: string, now: number, response: ServerResponse): Promise<void> {
+  await using file = await unlessMissing(open(path));
+  if (file === null || Math.abs(now - (await file.stat()).mtimeMs) > agentArchive.offerSeconds * 1_000)
+    throw new MortarError('not-found', 'no packages are offered now: repeat mortar server install --print');
   response.writeHead(200, { 'content-type': 'application/x-tar', connection: 'close' });
   // A caller that stops reading must not keep its connection.
   response.setTimeout(requestLimitMs);

@@ -76,8 +76,12 @@ export type Greeting = Static<typeof Greeting>;
 
 export const defaultJoinPort = 7481;
 
-/** The packages that `mortar server install --print` has packed, and where the join port offers them. They hold no secret. */
-export const agentArchive = { path: '/var/cache/mortar/agent.tar', url: '/agent.tar' } as const;
+/** The packages that `mortar server install --print` has packed. They hold no secret, so the join port offers them to any caller for a while. */
+export const agentArchive = {
+  path: '/var/cache/mortar/agent.tar',
+  url: '/agent.tar',
+  offerSeconds: 3_600,
+} as const;
 
 const tokenForm =
   /^(?<host>[A-Za-z0-9.:[\]-]{1,255}):(?<port>\d{1,5})\/(?<fingerprint>[\w-]{43})\/(?<secret>[\w-]{22})$/;

@@ -27,6 +27,17 @@ export function outdatedHosts(servers: readonly KnownServer[], version: string, 
     });
 }
 
+/** Returns those `hosts` that are no known server, by its own name or one that its peers use. */
+export function withoutJoined(hosts: readonly string[], servers: readonly KnownServer[]): string[] {
+  const uuids = new Set(servers.map(({ peerUuid }) => peerUuid));
+  const peers = servers.flatMap(({ peerList }) => peerList ?? []).filter(({ uuid }) => uuids.has(uuid));
+  const names = new Set<string>([
+    ...servers.map(({ name }) => name),
+    ...peers.flatMap(({ hostNames }) => hostNames),
+  ]);
+  return hosts.filter((host) => !names.has(host.replace(/^.*@/, '').toLowerCase()));
+}
+
 /** Returns the argument for ssh. Throws MortarError('bad-input') for anything that ssh or a shell could take for more than a name. */
 export function destinationOf(host: string, user?: string): string {
   const destination = user === undefined || host.includes('@') ? host : `${user}@${host}`;

@@ -1,16 +1,9 @@
 // What `mortar init` and `mortar server install` do: go through the hosts in turn, then show the cluster and the next steps.
-import { hash } from 'node:crypto';
-import { chmod, mkdir } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname } from 'node:path';
-import { present } from '../../../shared/lib/assert.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { MortarError } from '../../../shared/lib/errors.ts';
 import { hostInUrl } from '../../../shared/lib/ip-address.ts';
 import { version } from '../../../shared/lib/version.ts';
-import { agentArchive, parseJoinToken } from '../../../shared/protocol/joining.ts';
-import { writeFileDurably } from '../../../shared/runtime/files.ts';
-import { systemFilesystem } from '../../../shared/runtime/filesystem.ts';
 import type { ServerView } from '../../api/views/server-view.ts';
 import { type CoordinatorConfig, readCoordinatorConfig } from '../../config.ts';
 import { type Client, createClient } from '../client.ts';
@@ -20,10 +13,10 @@ import { lookAtUnit, tellSystemd } from '../own-unit.ts';
 import { printable } from '../table.ts';
 import type { Terminal } from '../terminal.ts';
 import { awaitFirstLooks } from './await-first-looks.ts';
-import { destinationOf, outdatedHosts, peersWithoutAgent } from './choose-hosts.ts';
-import { downloadLine } from './host-scripts.ts';
+import { destinationOf, outdatedHosts, peersWithoutAgent, withoutJoined } from './choose-hosts.ts';
 import { installAgent } from './install-agent.ts';
 import { renderNextSteps } from './next-steps.ts';
+import { describeOffer, offerPackages } from './offer-packages.ts';
 import { packPackages } from './pack-packages.ts';
 
 export interface InstallOptions {
@@ -51,13 +44,14 @@ export async function setUpHosts(
   for (const host of named.length > 0 ? named : ['HOST']) destinationOf(host, options.user);
   const { client, config } = await openOwnCoordinator();
   // Without a coordinator, no host is changed.
-  await client.get('/v1/caller');
-  const servers = named.length > 0 ? [] : await readServers(client);
-  const hosts = [
-    ...new Set([...named, ...outdatedHosts(servers, version, ownName), ...peersWithoutAgent(servers)]),
-  ];
+  const servers = await readServers(client);
+  const found = [...outdatedHosts(servers, version, ownName), ...peersWithoutAgent(servers)];
+  const hosts = [...new Set(named.length > 0 ? named : found)];
   if (hosts.length === 0) terminal.write(`All known hosts have mortar-agent ${version}.\n`);
-  else if (options.print) return terminal.write(await publish(client, config, hosts, options));
+  else if (options.print) {
+    const archive = await offerPackages(client, config.group.name ?? ownName, options.packages);
+    return terminal.write(await describeOffer(client, archive, hosts, withoutJoined(hosts, servers).length));
+  }
   if (await installInTurn(terminal, client, hosts, options)) await showCluster(terminal, client);
 }
 
@@ -130,35 +124,5 @@ function describePage({ host, port, tls }: CoordinatorConfig['http']): string {
 The dashboard is at ${isLocal && tls === undefined ? 'http' : 'https'}://${place}
 ${isLocal ? tunnel : ''}To sign in, create a token here, and paste the value of MORTAR_TOKEN:
   mortar token create NAME --role admin
-`;
-}
-
-/** Offers the packages on the join port, and returns what to do on `hosts`. */
-async function publish(
-  client: Client,
-  config: CoordinatorConfig,
-  hosts: readonly string[],
-  { packages }: InstallOptions,
-): Promise<string> {
-  // Tokens have the address of the leader.
-  const leader = (await client.get('/v1/health')).coordinators?.leader;
-  if (leader != null && leader !== (config.group.name ?? ownName))
-    throw new MortarError('conflict', `run this on ${leader}, which leads the coordinators`);
-  if (process.getuid?.() !== 0) throw new MortarError('forbidden', 'run this as root');
-  const archive = await packPackages(version, packages);
-  await mkdir(dirname(agentArchive.path), { recursive: true });
-  await chmod(dirname(agentArchive.path), 0o755);
-  await writeFileDurably(systemFilesystem, agentArchive.path, archive, { mode: 0o644 });
-  const { token } = await client.send('POST', '/v1/join-tokens', { uses: hosts.length });
-  const { host, port } = present(parseJoinToken(token), 'the new token').door;
-  return `Run this line as root on ${printable(hosts.join(', '))}, one after the other:
-
-${downloadLine(`https://${hostInUrl(host)}:${port}${agentArchive.url}`, hash('sha256', archive))}
-
-A host that has not joined asks for this token, which is valid for an hour:
-
-${token}
-
-For the next steps, then run here: mortar server install
 `;
 }

@@ -1,7 +1,7 @@
 // The coordinator's door over real TLS, and an agent that joins by it with the real command; and clients that must not get in.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmod, chown, mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, mkdtemp, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { request } from 'node:https';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -41,7 +41,8 @@ async function open(shown: Certificate) {
   const made = makeMembership();
   const port = await freePort();
   const { clock, membership } = made;
-  const close = await serveJoins({ host: '127.0.0.1', port, certificate: shown, membership, clock, log });
+  const place = { host: '127.0.0.1', port, archivePath: join(directory, 'agent.tar') };
+  const close = await serveJoins({ ...place, certificate: shown, membership, clock, log });
   return { door: { host: '127.0.0.1', port, fingerprint: shown.fingerprint }, made, records, close };
 }
 
@@ -192,6 +193,18 @@ test.each<[string, string, string, string, number]>([
   const answer = await ask(method, path, body);
   expect([answer.status, Object.keys(JSON.parse(answer.body))]).toEqual([status, ['problem']]);
   expect(records.slice(before)).toMatchObject([{ level: 'warn', fields: { address: '127.0.0.1' } }]);
+});
+
+test('the packages are offered only for an hour after they were packed', async () => {
+  const download = () => ask('GET', '/agent.tar', '');
+  expect((await download()).status).toBe(403);
+  const path = join(directory, 'agent.tar');
+  await writeFile(path, 'packages');
+  await utimes(path, 0, new Date(made.clock.now()));
+  await made.clock.advance(59 * 60_000);
+  expect(await download()).toEqual({ status: 200, body: 'packages' });
+  await made.clock.advance(2 * 60_000);
+  expect(await download()).toEqual({ status: 403, body: expect.stringContaining('no packages are offered') });
 });
 
 test('connections that say nothing do not keep others from joining, however many there are', async () => {

@@ -5,6 +5,7 @@ import {
   type KnownServer,
   outdatedHosts,
   peersWithoutAgent,
+  withoutJoined,
 } from '../../../../coordinator/cli/install/choose-hosts.ts';
 import { runMortar } from '../run-mortar.ts';
 
@@ -38,6 +39,12 @@ test('outdated hosts are reached by a name that their peers use, except this hos
     { name: 'web1', agentVersion: '1' } as KnownServer,
   ];
   expect(outdatedHosts(servers, '2', 'gluster1')).toEqual(['gluster1', '10.0.0.2', 'gluster3', 'web1']);
+});
+
+test('hosts that have joined need no token, by whichever name', () => {
+  const servers = [server(1, '1', { 2: ['10.0.0.2'], 3: ['10.0.0.3'] }), server(2, '1', {})];
+  const hosts = ['admin@Gluster1', '10.0.0.2', '10.0.0.3', 'gluster4'];
+  expect(withoutJoined(hosts, servers)).toEqual(['10.0.0.3', 'gluster4']);
 });
 
 test.each([
