@@ -6,9 +6,9 @@ Each problem is a finding, shown with its code, its subject and a remedy.
 'mortar repair' lists those that Mortar can repair.`,
 
   joinToken: `
-Install mortar-agent on the new server, and run the printed command there. Then
-add it to the pool: declare it for 'mortar apply', or run 'gluster peer probe'.
-'mortar disk add' offers its disks.`,
+Install mortar-agent on the new server, and run the printed command there.
+'mortar server install' does both over SSH. 'mortar disk add' then offers its
+disks, and adds it to the pool.`,
 
   maintenance: `
 To reboot all servers in turn, run this on a host that stays up:

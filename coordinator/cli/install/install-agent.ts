@@ -54,8 +54,8 @@ async function join(client: Client, destination: string | null): Promise<string>
     if (name !== null) return name;
     throw new MortarError('bad-output', `it has not confirmed the join; ${seeDoctor}`);
   } catch (error) {
-    const { items } = await client.get('/v1/join-tokens');
-    if (items.some((each) => each.id === id)) await client.send('DELETE', `/v1/join-tokens/${id}`, {});
+    // A token that was used is gone, and any other expires.
+    await client.send('DELETE', `/v1/join-tokens/${id}`, {}).catch(() => null);
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-// Packs what a host needs: the agent of this very build, the newest runtimes, and the script that installs them. apt fetches the packages on
+// Packs what a host needs: the agent of this very build, the newest runtimes for it, and the script that installs them. apt fetches the packages on
 // this host and checks them against its index, so the other hosts need neither a source nor a key.
 import { existsSync } from 'node:fs';
 import { mkdtempDisposable, readdir, readFile, writeFile } from 'node:fs/promises';
@@ -9,6 +9,8 @@ import { archiveScript } from './host-scripts.ts';
 import { runProgram } from './run-on-host.ts';
 
 const usualIndex = '/opt/dist/Packages';
+/** The agent needs the same major version of Node as this command. */
+const runtime = `${Number.parseInt(process.versions.node, 10)}.*`;
 const cpus = ['amd64', 'arm64'];
 /** apt must not keep a cache that has the other CPU. */
 const aptOptions = [
@@ -50,7 +52,10 @@ function onlyFrom(index: string): string[] {
 async function download(version: string, sources: readonly string[][], cwd: string): Promise<void> {
   let failure: unknown;
   for (const source of sources) {
-    for (const runtimes of [cpus.map((cpu) => `mortar-runtime:${cpu}`), ['mortar-runtime']]) {
+    for (const runtimes of [
+      cpus.map((cpu) => `mortar-runtime:${cpu}=${runtime}`),
+      [`mortar-runtime=${runtime}`],
+    ]) {
       const args = [...aptOptions, ...source, 'download', `mortar-agent=${version}`, ...runtimes];
       try {
         return void (await runProgram('apt-get', args, { cwd }));

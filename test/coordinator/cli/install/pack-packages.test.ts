@@ -13,9 +13,12 @@ const agents = ['mortar-agent_1+a_all.deb', 'mortar-agent_1+b_all.deb'] as const
 function distWith(...cpus: string[]): string {
   const dist = mkdtempSync(join(tmpdir(), 'mortar-dist-'));
   onTestFinished(() => rmSync(dist, { recursive: true }));
-  const entries = [...agents, ...cpus.map((each) => `mortar-runtime_26_${each}.deb`)].map((file) => {
+  const entries = [
+    ...agents,
+    ...cpus.flatMap((each) => [`mortar-runtime_26.15_${each}.deb`, `mortar-runtime_27.0_${each}.deb`]),
+  ].map((file) => {
     writeFileSync(join(dist, file), file);
-    const [name, version, architecture] = file.split(/[_.]/);
+    const [name, version, architecture] = file.split(/_|\.deb/);
     return `Package: ${name}\nVersion: ${version}\nArchitecture: ${architecture}\nFilename: ./${file}\nSize: ${file.length}\nSHA256: ${hash('sha256', file)}\n`;
   });
   writeFileSync(join(dist, 'Packages'), entries.join('\n'));
@@ -29,7 +32,7 @@ test.each([[[cpu]], [['amd64', 'arm64']]])(
     expect(execFileSync('tar', ['-tf', '-'], { input, encoding: 'utf8' }).trim().split('\n')).toEqual([
       'install',
       agents[0],
-      ...cpus.map((each) => `mortar-runtime_26_${each}.deb`),
+      ...cpus.map((each) => `mortar-runtime_26.15_${each}.deb`),
     ]);
   },
 );
