@@ -250,6 +250,8 @@ for (const distribution of triedDistributions())
         );
 
         await expectAppends(directory, appenders);
+        // A heal that is still pending would drop capabilities.
+        await inAll(({ name }) => `gluster volume heal ${name} || true; sleep 2`);
 
         let keptCopies = 0;
         for (const [at, volume] of volumes.entries()) {
@@ -286,6 +288,11 @@ for (const distribution of triedDistributions())
               `getfattr -d -e hex -m mdata /bricks/*/${volume.name}-*/${path} 2>&- || true`,
             );
             expect(await sh(volume, describeFile(`/mnt/${volume.name}/${path}`)), onBricks).toBe(before[at]);
+            const able = await on(
+              all,
+              `getfattr -n security.capability /bricks/*/${volume.name}-*/${path} 2>&- || true`,
+            );
+            expect(able.match(/capability/g)?.length, able).toBeGreaterThanOrEqual(volume.to.length);
             expect(copies.toSorted(), volume.name).toEqual([
               '',
               '750 '.repeat(volume.to.length * names.length),

@@ -1,6 +1,6 @@
 // Reads and changes the copies of a moving file on the bricks of one subvolume. After a power cut they can differ, which their set would hide.
 import { type Copy, withMounted } from '../../copies/executor/copy.ts';
-import { type FileState, readState } from './file-state.ts';
+import { type FileState, readContent, readState } from './file-state.ts';
 import type { MoveWork } from './move-mounts.ts';
 
 type Place =
@@ -18,6 +18,10 @@ export function onEach<T>(
 
 export function statesOn(subvolume: string, gfid: string, work: MoveWork): Promise<(FileState | null)[]> {
   return onEach(subvolume, { gfid }, work, ({ descriptor }) => readState(descriptor));
+}
+
+export function contentOn(subvolume: string, gfid: string, work: MoveWork): Promise<string | null> {
+  return withMounted(subvolume, { gfid }, work, ({ pinned }) => readContent(pinned));
 }
 
 /** Changes the copies that are due. If all are, it does so through their subvolume, so that no client sees them differ. */

@@ -1,14 +1,12 @@
 // Ends a move that has a record: after its call, after a kill, or after a power cut. It may be killed at any line and run again.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeError, MortarError } from '../../../../../shared/lib/errors.ts';
-import { attribute, nsOf } from '../../../brick/attributes.ts';
-import { attributeOf, setAttribute, setModifiedAt } from '../../../brick/system-calls.ts';
 import { withMounted } from '../../copies/executor/copy.ts';
 import { copyBeside, promoteCopy, undoMove } from './end-move.ts';
-import { type FileState, lacksData, readContent } from './file-state.ts';
+import { type FileState, lacksData } from './file-state.ts';
 import { holdersOf, pinOf, removeNames, restoreNames } from './hard-links.ts';
 import { isLive, judgeCopies, judgePin } from './judge-copies.ts';
-import { onEach, statesOn } from './move-copies.ts';
+import { contentOn, onEach, statesOn } from './move-copies.ts';
 import {
   firstError,
   type MoveTask,
@@ -19,6 +17,7 @@ import {
 } from './move-mounts.ts';
 import { dropRecord, type MoveRecord, namesIn, noteMove, placeIn, readRecord } from './move-record.ts';
 import { settleSpecial } from './move-special.ts';
+import { outlastHeal, restoreCapability, restoreTime } from './restore-metadata.ts';
 
 /** What the watcher of the move knows. */
 export interface Witness {
@@ -66,7 +65,7 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
   const isNamed = names.includes(true);
   let ending = judgeCopies({ before, old, moved, isNamed });
   if (ending === 'check-pin') {
-    const pin = witness?.isDeleted ? null : await contentOf(record, work);
+    const pin = witness?.isDeleted ? null : await contentOn(destination, gfid, work);
     const verdict = judgePin({ pin, recorded: record.content, old, isNamed });
     if (verdict.doubt !== null) await noteMove(record, verdict.doubt, work);
     ending = verdict.ending;
@@ -99,6 +98,7 @@ export async function settleMove(record: MoveRecord, work: MoveWork, witness?: W
   await removeNames(destination, [pinOf(record)], record, work);
   // This lookup deletes a link file that a client has made for it. With one, GlusterFS 11 cannot remove the directory.
   await withMounted(work.graph.distribute, { path: placeIn(pinOf(record)) }, work, () => null);
+  await outlastHeal(record, home, work);
   if (ending === 'finish' && !isLate && (await differs(record, work)))
     await noteMove(record, 'differs', work);
   await dropRecord(record, work);
@@ -113,46 +113,11 @@ async function namesOf(record: MoveRecord, work: MoveWork): Promise<boolean[]> {
   return links.map((count, at) => (count ?? 0) > Number(pins[at]));
 }
 
-/** GlusterFS drops it also if the file stays. A write or a chown of a client drops it rightly. */
-async function restoreCapability(record: MoveRecord, home: string, work: MoveWork): Promise<void> {
-  const { gfid, capability, state } = record;
-  if (capability === null) return;
-  const states = await statesOn(home, gfid, work);
-  if (!states.every((now) => now?.uid === state.uid && now.gid === state.gid)) return;
-  const isTouched = states.some((now) => now !== null && now.ctime > state.ctime);
-  if (isTouched && (await contentOf(record, work, home)) !== record.content) return;
-  const lacks = await onEach(
-    home,
-    { gfid },
-    work,
-    ({ descriptor }) => attributeOf(descriptor, attribute.capability) === null,
-  );
-  if (lacks.includes(true))
-    await withMounted(home, { gfid }, work, ({ descriptor }) =>
-      setAttribute(descriptor, attribute.capability, capability),
-    );
-}
-
-/** GlusterFS sets it only after the mode, so a copy can be in use without it. */
-async function restoreTime({ gfid, destination, state }: MoveRecord, work: MoveWork): Promise<void> {
-  if (state.mtime === '') return;
-  const times = await onEach(destination, { gfid }, work, ({ stats }) => stats.mtimeNs);
-  if (times.every((time) => time === nsOf(state.mtime))) return;
-  if ((await statesOn(destination, gfid, work)).every((now) => now !== null && now.ctime <= state.ctime))
-    await withMounted(destination, { gfid }, work, ({ descriptor }) =>
-      setModifiedAt(descriptor, nsOf(state.mtime)),
-    );
-}
-
 async function isEmptied({ source, destination, gfid }: MoveRecord, work: MoveWork): Promise<boolean> {
   const lacks = await withMounted(source, { gfid }, work, (old) =>
     withMounted(destination, { gfid }, work, (moved) => lacksData(old.pinned, moved.pinned)),
   );
   return lacks !== false;
-}
-
-function contentOf(record: MoveRecord, work: MoveWork, on = record.destination): Promise<string | null> {
-  return withMounted(on, { gfid: record.gfid }, work, ({ pinned }) => readContent(pinned));
 }
 
 /** In its content or one of `fields`. A file that a client has changed or deleted since cannot be compared. */
@@ -164,7 +129,7 @@ async function differs(
   const { destination, gfid, state } = record;
   const isSame = (now: FileState | null): boolean => fields.every((field) => now?.[field] === state[field]);
   if (
-    (await contentOf(record, work)) === record.content &&
+    (await contentOn(destination, gfid, work)) === record.content &&
     (await statesOn(destination, gfid, work)).every(isSame)
   )
     return false;
