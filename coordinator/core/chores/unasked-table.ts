@@ -72,7 +72,7 @@ const rows = {
     rests: { usual: 4 * minuteMs, unfinished: minuteMs },
     stoppedBy: ['freeze', 'mode=off'],
     harmless:
-      'It starts only heals that fit on the disk. It changes only the differing times of a directory, which block its heal',
+      'It starts only heals that fit on the disk. If differing timestamps block the heal of a directory, it changes only those',
   },
   'reclaim-space': {
     by: 'chore',
@@ -191,7 +191,7 @@ const rows = {
   'renew-task': {
     by: 'plan',
     what: 'Fix the layout',
-    when: '`gluster get-state` fails on the record of an earlier task',
+    when: 'The record of an earlier task makes `gluster get-state` fail',
     rests: { failed: dayMs },
     stoppedBy: ['freeze', 'maintenance'],
     harmless: 'It starts only if the plan has no risks',
@@ -272,7 +272,7 @@ const rows = {
   'restore-directories': {
     by: 'agent',
     what: 'Restore permissions',
-    when: 'An expansion could not hold the clients',
+    when: 'An expansion could not make the clients wait',
     rests: '10s',
     stoppedBy: [],
     harmless: 'It [keeps the changes of clients](risks.md#clients-during-an-expansion)',

@@ -12,7 +12,7 @@ export const directoriesReset: Hazard = {
   id: 'directories-reset',
   trigger: 'Bricks are added while directories are in use.',
   harm: 'Directories can lose their owner, mode or setgid bit, and gain ACLs.',
-  response: 'Holds the clients, and copies the directories itself. If it cannot, asks for an approval.',
+  response: 'Makes the clients wait, and copies the directories itself. If it cannot, asks for an approval.',
   advice: 'Add bricks only with Mortar.',
   guide: { page: 'risks.md', heading: 'Clients during an expansion' },
   effects: { add: [risk], layout: [], move: [], remove: [], commit: [], replace: [] },

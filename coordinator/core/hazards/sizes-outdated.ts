@@ -6,7 +6,7 @@ export const sizesOutdated: Hazard = {
   appliesTo: ({ volume }) => volume.volume.kind === 'disperse',
   trigger: 'A dispersed volume is listed while a brick awaits its heal.',
   harm: 'Files can seem shorter, so tar copies only a part.',
-  response: 'Declares and prints mounts with use-readdirp=no, which avoids it.',
+  response: 'Avoids it with the option use-readdirp=no in declared mounts and printed mount commands.',
   advice: 'Add that option to other mounts.',
   effects: { add: [], layout: [], move: [], remove: [], commit: [], replace: [] },
 };
