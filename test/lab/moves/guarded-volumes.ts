@@ -81,12 +81,14 @@ export function guardedPrelude(volume: GuardedVolume): string {
   const { name } = volume;
   return `remount() {
       cd /; umount -l /mnt/${name} 2>/dev/null || true; mkdir -p /mnt/${name}
-      glusterfs -s localhost --volfile-id=${name} --acl --capability /mnt/${name}; cd /mnt/${name}
+      glusterfs -s localhost --volfile-id=${name} --acl --capability /mnt/${name} || { tail -n 20 /var/log/glusterfs/mnt-${name}.log >&2; return 1; }
+      cd /mnt/${name}
     }
     named() {
       for n in $(seq 200); do
         getfattr --only-values -n "dht.file.hashed-subvol.$2$n" "$1" | tr -d '\\0' | grep -q -- "-$3$" && { echo "$1/$2$n"; return; }
       done
+      echo "no name in $1 belongs on subvolume $3" >&2; return 1
     }
     misplace() { set -- "$1" "$(named "$(dirname "$1")" "$(basename "$1")-" 1)"; mv "$1" "$2"; echo "$2"; }
     request() {
