@@ -191,6 +191,8 @@ for (const distribution of triedDistributions())
       async (round) => {
         const { appenders = [] } = round;
         const directory = `round${rounds.indexOf(round)}`;
+        // New directories get no layout on a disk that is nearly full.
+        await inAll(() => `remount; rm -rf round${rounds.indexOf(round) - 6}`);
         const paths = (
           await inAll(
             ({
