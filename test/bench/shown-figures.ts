@@ -5,6 +5,8 @@ export type ShownFigure = readonly [label: string, bench: string, what: string];
 
 export const shownFigures: readonly ShownFigure[] = [
   ['from a crossed threshold to new space', 'growth', 'from the crossed threshold to the new space in df'],
+  ['freeing 30% of a subvolume, mixed files', 'balance', '30% of a subvolume is free, with mixed files'],
+  ['freeing 30% of a subvolume, large files', 'balance', '30% of a subvolume is free, with large files'],
   [
     'takeover by a standby',
     'failover',
