@@ -57,7 +57,12 @@ export function followFindings(
 function afterGap(before: KnownFinding, goneAt: number, now: number): KnownFinding {
   const { code, since } = before;
   const ageMs = goneAt - since;
-  if (hasLasted(code, ageMs) || !hasLasted(code, longestBriefMs)) return { ...before, goneAt: null };
+  if (!hasLasted(code, longestBriefMs)) return { ...before, goneAt: null };
+  if (hasLasted(code, ageMs)) {
+    // Its first start would give it an age during most of which it did not exist. It needs no second grace period.
+    const isNew = now - goneAt > Math.max(ageMs, longestBriefMs);
+    return { ...before, since: isNew ? now - briefMsOf(code) : since, goneAt: null };
+  }
   // Findings with `quietMs` are real outages, so they add up.
   const fadedMs = 'quietMs' in findingCatalogue[code] ? 0 : Math.round(fadingRate * Math.abs(now - goneAt));
   return { ...before, since: now - Math.max(0, ageMs - fadedMs), goneAt: null };
@@ -69,9 +74,13 @@ function isForgotten({ goneAt }: KnownFinding, now: number): boolean {
 
 /** Whether a finding that is `ageMs` old has lasted longer than normal short interruptions, such as a restart of glusterd. */
 export function hasLasted(code: FindingCode, ageMs: number): boolean {
+  return ageMs >= briefMsOf(code);
+}
+
+function briefMsOf(code: FindingCode): number {
   // The journal can have a code of an earlier release.
   const { graceMs, quietMs }: Partial<FindingKind> = findingCatalogue[code] ?? {};
-  return ageMs >= (graceMs ?? quietMs ?? 0);
+  return graceMs ?? quietMs ?? 0;
 }
 
 /** The finding with its severity after `ageMs`: `info` during its grace period. */

@@ -46,8 +46,8 @@ test.each([
     'comes back soon',
     [
       [5, true],
-      [20_000, false],
-      [19_999 + returnMs, true],
+      [returnMs + 5, false],
+      [2 * returnMs, true],
     ],
     { since: 5, goneAt: null },
   ],
@@ -110,6 +110,17 @@ test.each([
   );
   const [known] = followed(moments, finding).values();
   expect(damp(finding, known!.goneAt! - known!.since).severity).toBe(severity);
+});
+
+test.each([
+  ['not-as-declared', 5_000, 440_000, 0],
+  ['not-as-declared', 5_000, 30_000, 30_000],
+  ['not-as-declared', 300_000, 440_000, 440_000],
+  ['peer-disconnected', 60_000, 440_000, 20_000],
+] as const)('%s that lasted %i ms and returns at %i has the age %i', (code, goneAt, backAt, ageMs) => {
+  const moments = [0, goneAt, backAt].map((at) => [at, at !== goneAt] as const);
+  const [known] = followed(moments, makeFinding(code, 'it', 'it returns')).values();
+  expect(backAt - known!.since).toBe(ageMs);
 });
 
 test('short outages of a brick add up', () => {
