@@ -4,7 +4,7 @@ import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
-import { withMoveId } from './rules/move-rules.ts';
+import { moveOf, withMoveId } from './rules/move-rules.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
 
@@ -26,14 +26,17 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;
     if (progress?.status !== 'ordered' || startedAt === null) continue;
-    const done = ruleOf(step).workDone?.(withMoveId(step, record.plan, progress), cluster, progress) ?? null;
+    const ordered = withMoveId(step, record.plan, progress);
+    const done = ruleOf(step).workDone?.(ordered, cluster, progress) ?? null;
     if (done === null) return null;
     const elapsedMs = Math.max(0, cluster.now - startedAt);
     const { bytes } = done;
     const isEstimated = done.share === null;
     const share = done.share ?? expectedShare(record, bytes);
+    // A move has a message while it waits for files in use, or has stopped.
+    const isWaiting = ordered.kind === 'rebalance' && Boolean(moveOf(ordered, cluster)?.message);
     const isTelling =
-      share !== null && share > 0 && share < 1 && stuckSince(step, cluster, progress) === null;
+      share !== null && share > 0 && share < 1 && !isWaiting && stuckSince(step, cluster, progress) === null;
     return {
       kind: step.kind,
       stepIndex,
@@ -41,7 +44,8 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
       ...done,
       share,
       isEstimated: isEstimated && share !== null,
-      bytesPerSecond: bytes === null || elapsedMs === 0 ? null : Math.round((1000 * bytes) / elapsedMs),
+      bytesPerSecond:
+        bytes === null || elapsedMs === 0 || isWaiting ? null : Math.round((1000 * bytes) / elapsedMs),
       timeLeftMs: isTelling ? Math.round((elapsedMs * (1 - share)) / share) : null,
     };
   }

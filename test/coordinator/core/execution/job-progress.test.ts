@@ -55,10 +55,10 @@ const moving: ClusterSpec = {
 };
 
 /** gluster1 has moved 6 files with 10 GiB for the step at `index`. */
-function withMove(index: number) {
+function withMove(index: number, message = '') {
   const { server, ...volume } = of;
   const move = { ...volume, id: `${record.plan.id}.${index}`, path: '/bricks/b1/vol1-1', status: 'running' };
-  const moves = [{ ...move, files: 6, bytes: 10 * GiB, failures: 0, message: '' } as BrickMove];
+  const moves = [{ ...move, files: 6, bytes: 10 * GiB, failures: 0, message } as BrickMove];
   return viewCluster(buildState({ ...moving, moves: { [server]: { moves } } }), morning);
 }
 
@@ -115,6 +115,13 @@ test('the share of a rebalance is estimated from what it is expected to move', (
   // Of 80 GiB, half belong on the new bricks; 10 are there.
   expect(of({ before: space(100, 20), after: space(200, 120) })).toMatchObject({
     ...{ files: 6, share: 0.25, timeLeftMs: 300_000, isEstimated: true },
+  });
+  const growing = {
+    ...rebalance,
+    plan: { ...rebalance.plan, before: space(100, 20), after: space(200, 120) },
+  };
+  expect(progressOf(growing, withMove(0, 'waiting for 1 open file'))).toMatchObject({
+    ...{ share: 0.25, timeLeftMs: null, bytesPerSecond: null },
   });
   // More was moved than expected, or nothing is known.
   for (const size of [110, 100])
