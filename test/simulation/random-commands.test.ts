@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
 import { serverNamed } from '../../coordinator/core/cluster/cluster.ts';
+import { slotsOfServer } from '../../coordinator/core/cluster/cluster-index.ts';
 import { openPlans } from '../../coordinator/core/cluster/plan-index.ts';
 import { noSuchServer } from '../../coordinator/core/cluster/unknown-names.ts';
 import type { ShareChange } from '../../coordinator/core/declared/change-shares.ts';
@@ -10,6 +11,7 @@ import { compareWithReality } from '../../coordinator/core/declared/compare-with
 import { declareDisks } from '../../coordinator/core/declared/declare-disks.ts';
 import { declaredWork } from '../../coordinator/core/declared/declared-work.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
+import { slotsOf } from '../../shared/model/declared/declared-disks.ts';
 import type { ServerName, VolumeName } from '../../shared/model/names.ts';
 import type { PlanRequest } from '../../shared/model/plan/goal.ts';
 import { isUnderWay } from '../../shared/model/plan/plan.ts';
@@ -35,7 +37,7 @@ const disks = ['d1', 'd2', 'd3'].map((name) => ({ name, sizeBytes: 100 * GiB }))
 const scenario: Scenario = {
   wish: 'rearrange',
   servers: [
-    ...members.map((name) => ({ name, zone: null, disks })),
+    ...members.map((name) => ({ name, zone: `rack-${name}`, disks })),
     ...newcomers.map((name) => ({ name, zone: null, disks: [{ ...disks[0]!, isSpare: true }], isNew: true })),
   ],
   volumes: [
@@ -186,6 +188,22 @@ async function expectSettled(api: Coordination, after: string): Promise<void> {
     file.servers.map(({ name }) => name),
     after,
   ).toEqual(cluster.servers.map(({ name }) => name));
+  expect(
+    file.servers.map((server) => [
+      server.zone ?? null,
+      ...slotsOf(server)
+        .map(({ path }) => path)
+        .sort(),
+    ]),
+    after,
+  ).toEqual(
+    cluster.servers.map(({ name, zone }) => [
+      zone,
+      ...slotsOfServer(cluster, name)
+        .map(({ slot }) => slot.path)
+        .sort(),
+    ]),
+  );
   expect(file.volumes, after).toMatchObject(
     cluster.volumes.map(({ volume, subvolumes }) => ({
       name: volume.name,
@@ -225,6 +243,7 @@ const limit = { timeout: 600_000 };
 test.each<CommandName[]>([
   ['apply', 'shrink films', 'retire g3', 'grow films'],
   ['disk add g5', 'retire g5', 'disk add g6', 'retire g3'],
+  ['disk add g5', 'apply', 'disk add g6'],
   ['share create', 'share delete', 'apply', 'retire g3'],
   ['apply', 'create home', 'shrink home'],
   ['apply', 'set films', 'reset films'],

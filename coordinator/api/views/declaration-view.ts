@@ -7,6 +7,7 @@ import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { withPolicies } from '../../core/declared/declared-policies.ts';
 import { withShares } from '../../core/declared/declared-shares.ts';
 import { exportCluster } from '../../core/declared/export-cluster.ts';
+import { withOwnSettings } from '../../core/declared/own-settings.ts';
 import type { Current } from '../../loop/current.ts';
 import type { DeclarationPreview } from '../../loop/declare-cluster.ts';
 
@@ -79,10 +80,11 @@ export type ExportView = Static<typeof ExportView>;
 
 /** Returns a declaration of the existing cluster. */
 export function viewExport({ state, cluster }: Pick<Current, 'state' | 'cluster'>): ExportView {
-  const exported = exportCluster(state.declaration?.cluster ?? null, cluster);
+  const { declared, omissions } = withOwnSettings(state, cluster);
+  const exported = exportCluster(declared, cluster);
   return {
     cluster: withShares(withPolicies(exported.cluster, state.policies), state.shares),
-    omissions: [...exported.omissions],
+    omissions: [...omissions, ...exported.omissions],
   };
 }
 

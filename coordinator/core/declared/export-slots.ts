@@ -1,37 +1,40 @@
-// Exports the slots of an undeclared server as a declaration. A blank disk is reported but left out, because declaring it would format it
+// Exports the slots that a server offers as a declaration. A blank disk is reported but left out, because declaring it would format it
 // at once.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
 import type { DeclaredServer } from '../../../shared/model/declared/declared-cluster.ts';
-import type { DeclaredDisk } from '../../../shared/model/declared/declared-disks.ts';
+import { type DeclaredDisk, slotsOf } from '../../../shared/model/declared/declared-disks.ts';
 import { whyNoBrickPath } from '../../../shared/model/declared/mount-rules.ts';
-import type { RootSlot } from '../../../shared/model/declared/root-slot.ts';
 import type { AbsolutePath } from '../../../shared/model/names.ts';
 import type { SlotDisk } from '../../../shared/model/report/disk.ts';
 import type { Slot } from '../../../shared/model/report/slot.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { slotsOfServer } from '../cluster/cluster-index.ts';
 
-/** `machine` with all slots that the server of that name offers, and a sentence for each that is left out. */
+/** `machine` with all slots that the server of that name offers, if they are `isKept`, and a sentence for each that is left out. */
 export function slotsToDeclare(
   machine: DeclaredServer,
   cluster: Cluster,
+  isKept: (key: 'slots' | 'disks' | 'root_slot', value: unknown) => boolean = () => true,
 ): { server: DeclaredServer; omissions: string[] } {
-  const reported = slotsOfServer(cluster, machine.name).map(({ slot }) => slot);
-  const disks: DeclaredDisk[] = [];
-  const slots: AbsolutePath[] = [];
+  const declared = new Set(slotsOf(machine).map(({ path }) => path));
+  const reported = slotsOfServer(cluster, machine.name).flatMap(({ slot }) =>
+    declared.has(slot.path) ? [] : slot,
+  );
+  const [disks, slots] = [[...(machine.disks ?? [])], [...(machine.slots ?? [])]];
   const omissions: string[] = [];
-  let root: RootSlot | undefined;
+  let root = machine.root_slot;
   for (const slot of sortedByText(reported, ({ path }) => path)) {
     if (slot.keepFreePercent !== undefined) {
-      root = { path: slot.path, keep_free_percent: slot.keepFreePercent };
+      const offered = { path: slot.path, keep_free_percent: slot.keepFreePercent };
+      if (isKept('root_slot', offered)) root ??= offered;
       continue;
     }
     const why = whyNotDeclared(slot);
     const disk = slot.disk == null ? null : diskOf(slot.path, slot.disk);
     if (why !== null) omissions.push(`${machine.name}:${slot.path} is left out: ${why}`);
-    else if (disk === null) slots.push(slot.path);
-    else disks.push(disk);
+    else if (disk === null && isKept('slots', slot.path)) slots.push(slot.path);
+    else if (disk !== null && isKept('disks', disk)) disks.push(disk);
   }
   const server = {
     ...machine,

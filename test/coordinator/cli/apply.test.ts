@@ -136,12 +136,21 @@ test('a firewall and what is offered for bricks are not withdrawn without words'
   expect(await apply(one + two, '--remove', ...names)).toMatchObject({ code: 0, stderr: '' });
 });
 
+/** An export that is applied declares the slots of agent.toml, so files without them need a confirmation. */
+async function withdrawSlots(exported: string): Promise<void> {
+  const text = exported.replaceAll(/^slots = .*\n/gm, '');
+  expect(await apply(text, '--remove', 'gluster1:/bricks/b1', 'gluster2:/bricks/b1')).toMatchObject({
+    code: 0,
+  });
+}
+
 test('export writes a file that changes nothing when it is applied, with clients and policy', async () => {
   await apply(`${one}${two}${machine('clients', 'web', '10.0.0.9')}[configuration]\ndrift = "report"\n`);
   const { code, stdout } = await runMortar(['export'], { url });
+  const slot = 'slots = [ "/bricks/b1" ]\n';
   expect(code).toBe(0);
   expect(stdout).toBe(
-    `${one}\n${two}\n${machine('clients', 'web', '10.0.0.9')}\n[[volumes]]\nname = "vol1"\ntype = "distribute"\nsubvolumes = 1\nallow = [ "*" ]\n\n[configuration]\ndrift = "report"\n`.replace(
+    `${one}${slot}\n${two}${slot}\n${machine('clients', 'web', '10.0.0.9')}\n[[volumes]]\nname = "vol1"\ntype = "distribute"\nsubvolumes = 1\nallow = [ "*" ]\n\n[configuration]\ndrift = "report"\n`.replace(
       'aliases = ["g1"]',
       'aliases = [ "g1" ]',
     ),
@@ -151,6 +160,7 @@ test('export writes a file that changes nothing when it is applied, with clients
     stdout: '+ the existing volume vol1 (distribute) is declared\n',
   });
   expect(await apply(stdout)).toMatchObject({ code: 0, stdout: 'No changes.\n' });
+  await withdrawSlots(stdout);
 });
 
 const volume = (name: string, more: string) => `[[volumes]]\nname = "${name}"\ntype = "replica 2"\n${more}\n`;
@@ -194,6 +204,7 @@ test('a policy is set with its volume, and exported', async () => {
     /^\[volumes.policy\]\nmode = "auto"\n(?:.*\n)*forecast = "none"\n(?:.*\n)*"limits.maxSizeBytes" = 1099511627776\n/m,
   );
   expect(await apply(stdout)).toMatchObject({ code: 0, stdout: 'No changes.\n' });
+  await withdrawSlots(stdout);
 });
 
 test('a volume that does not fit is refused with its place and every slot', async () => {
