@@ -47,7 +47,7 @@ export interface Field<Item> extends Layout {
 
 export type NamedThing = 'volume' | 'server' | 'code' | 'subject';
 
-export type Parts = readonly [part: number | undefined, whole: number | undefined];
+export type Parts = readonly [part: number | undefined, whole: number | undefined, unknown?: number];
 
 /** Returns the name of a column in options and CSV: `bricks-up` for `BRICKS UP`. */
 export function keyOf({ key, title }: Pick<Field<never>, 'key' | 'title'>): string {

@@ -46,7 +46,7 @@ export const serverFields: readonly Field<ServerSummary>[] = [
     value: ({ role, glusterVersion }) => (role === 'client' ? null : (glusterVersion ?? '?')),
   },
   ofServer('PEERS', ({ isFresh, peers }) => (isFresh ? [peers?.connected, peers?.total] : unknown)),
-  ofServer('BRICKS UP', ({ isFresh, bricks }) => (isFresh ? [bricks?.up, bricks?.total] : unknown)),
+  ofServer('BRICKS UP', ({ isFresh, bricks }) => (isFresh && bricks ? partsOf(bricks) : unknown)),
   {
     ...ofServer('SLOTS OK', ({ isFresh, slots }) => (isFresh ? [slots?.usable, slots?.total] : unknown)),
     canDrop: true,
@@ -65,6 +65,10 @@ function notesOn({ standing: { notes, reason } }: ServerSummary): string | null 
   return explained.join(', ') || null;
 }
 
+function partsOf({ up, down, total }: ZoneView['bricks']): Parts {
+  return [up, total, total - up - down];
+}
+
 /** Returns a column that clients do not have. */
 function ofServer(title: string, partOf: (server: ServerSummary) => Parts): Field<ServerSummary> {
   const text = (server: ServerSummary) => (server.role === 'client' ? '-' : outOf(...partOf(server)));
@@ -75,7 +79,7 @@ export const zoneFields: readonly Field<ZoneView>[] = [
   { title: 'ZONE', value: ({ zone }) => zone ?? 'no zone' },
   ...spaceFields,
   shareField('SERVERS ONLINE', ({ servers }) => [servers.fresh, servers.total]),
-  shareField('BRICKS UP', ({ bricks }) => [bricks.up, bricks.total]),
+  shareField('BRICKS UP', ({ bricks }) => partsOf(bricks)),
 ];
 
 export const sectionFields: readonly Field<ServerView['sections'][number]>[] = [

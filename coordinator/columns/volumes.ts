@@ -17,7 +17,7 @@ import type { ScrubView } from '../api/views/scrub-view.ts';
 import type { SubvolumeView, VolumeSummary, VolumeView } from '../api/views/volume-view.ts';
 import type { Field } from './field.ts';
 import { shareField, stateField, usageField } from './field.ts';
-import { freePercentOf, outOf } from './wording.ts';
+import { freePercentOf } from './wording.ts';
 
 export const volumeFields: readonly Field<VolumeSummary>[] = [
   { title: 'VOLUME', names: 'volume', value: ({ name }) => name },
@@ -27,6 +27,8 @@ export const volumeFields: readonly Field<VolumeSummary>[] = [
     // As `kindOf` writes them.
     words: [...volumeKinds, 'created', 'stopped'],
     value: kindOf,
+    // The state has the status.
+    text: ({ kind }) => kind,
   },
   usageField('USED', ({ space }) => freePercentOf(space)),
   {
@@ -42,10 +44,7 @@ export const volumeFields: readonly Field<VolumeSummary>[] = [
     whole: ({ space }) => space?.sizeBytes ?? null,
   },
   { title: 'SIZE', kind: 'bytes', canDrop: true, value: ({ space }) => space?.sizeBytes ?? null },
-  {
-    ...shareField<VolumeSummary>('BRICKS UP', ({ bricksUp, shape }) => [bricksUp.up, shape.bricks]),
-    text: (volume) => [outOf(volume.bricksUp.up, volume.shape.bricks), ...troubleOf(volume)].join(', '),
-  },
+  shareField('BRICKS UP', ({ bricksUp, shape }) => [bricksUp.up, shape.bricks, bricksUp.unknown]),
   { title: 'POLICY', words: policyModes, value: ({ mode }) => mode },
   {
     title: 'DECISION',
@@ -95,11 +94,6 @@ function reasonOf({ decision }: VolumeSummary): string | null {
 
 function kindOf({ kind, status }: VolumeSummary): string {
   return status === 'started' ? kind : `${kind}, ${status}`;
-}
-
-/** Returns `degraded` or `offline`, or nothing if all copies are proved. */
-function troubleOf({ condition }: VolumeSummary): string[] {
-  return condition === null || condition.kind === 'healthy' ? [] : [condition.kind];
 }
 
 export function subvolumeFields({ filledSubvolumes = [] }: VolumeView): Field<SubvolumeView>[] {

@@ -15,8 +15,9 @@ export function ago(ageMs: number): string {
 }
 
 /** Returns "2/3", or "unknown". */
-export function outOf(part: number | undefined, whole: number | undefined): string {
-  return part === undefined || whole === undefined ? 'unknown' : `${part}/${whole}`;
+export function outOf(part: number | undefined, whole: number | undefined, unknown = 0): string {
+  if (part === undefined || whole === undefined || (unknown > 0 && unknown === whole)) return 'unknown';
+  return `${part}/${whole}${unknown > 0 ? `, ${unknown} unknown` : ''}`;
 }
 
 const barLength = 10;

@@ -31,7 +31,7 @@ export function addMeshRoutes(api: Api, coordination: Coordination) {
         const about = query.server === undefined ? undefined : findServer(current, query.server).name;
         const rows = viewObservers(cluster, { about, onlyTrouble: query.trouble === true });
         return {
-          ...viewConclusions(cluster, about),
+          ...viewConclusions(current, about),
           ...paginate(rows, ({ server }) => nameKey(server), query),
         };
       },

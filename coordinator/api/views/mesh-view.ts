@@ -5,8 +5,10 @@ import { Reading } from '../../../shared/model/mesh/view.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
+import { findingId } from '../../core/health/follow-findings.ts';
 import { concludeMesh } from '../../core/pool/mesh/conclude-mesh.ts';
 import { gatherEvidence } from '../../core/pool/mesh/evidence.ts';
+import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 
 const { server, address, reach, result, helpers, open, closed } = Reading.properties;
@@ -60,13 +62,16 @@ const mostConclusions = 200;
 
 /** Returns the conclusions from all views. If `server` is given, only those about it. */
 export function viewConclusions(
-  cluster: Cluster,
+  { cluster, findings }: Pick<Current, 'cluster' | 'findings'>,
   about: ServerName | undefined,
 ): Pick<MeshView, 'conclusions' | 'conclusionCount'> {
   const all = concludeMesh(cluster).filter(({ servers }) => about === undefined || servers.includes(about));
-  const conclusions = all
-    .slice(0, mostConclusions)
-    .map(({ servers, ...rest }) => ({ ...rest, servers: [...servers] }));
+  const expected = new Map(findings.map((finding) => [findingId(finding), finding.expected?.server]));
+  const conclusions = all.slice(0, mostConclusions).map(({ servers, sentence, ...rest }) => {
+    const maintained = expected.get(findingId(rest));
+    const note = maintained ? `; this is expected during the maintenance of ${maintained}` : '';
+    return { ...rest, servers: [...servers], sentence: sentence + note };
+  });
   return { conclusions, conclusionCount: all.length };
 }
 

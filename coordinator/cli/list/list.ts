@@ -34,6 +34,9 @@ export function renderList<Item>(
   if (items.length === 0) return empty;
   const fields = (width === null ? all : unusualFields(all, items)).filter(({ isOptional }) => !isOptional);
   const columns = fields.map(({ kind, ...field }): Column => {
+    const { usual, value } = field;
+    // No other column says that a volume is degraded.
+    if (usual !== undefined && items.some((item) => (value(item) ?? '-') !== usual)) field.canDrop = false;
     const align = kind === undefined ? undefined : (kinds[kind] as { align?: 'right' }).align;
     return align === undefined ? field : { ...field, align };
   });

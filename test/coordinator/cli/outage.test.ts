@@ -1,5 +1,8 @@
 // What a person sees of an outage: its cause first and once, with what follows from it, whatever the size of the cluster.
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { viewConclusions } from '../../../coordinator/api/views/mesh-view.ts';
+import { textOf } from '../../../coordinator/columns/field.ts';
+import { zoneFields } from '../../../coordinator/columns/servers.ts';
 import type { ServerName } from '../../../shared/model/names.ts';
 import { defaultClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { alikeServers, buildState, onServer, seenValue } from '../../support/clusters/cluster-builder.ts';
@@ -70,8 +73,31 @@ test('status has the volume that is offline before those that lack a copy', asyn
   expect(rows?.map((row) => row.split(' ')[0]).slice(0, 2)).toEqual(['v22', 'films']);
 });
 
+test('a narrow list keeps the state of a degraded volume', async () => {
+  const { stdout } = await runMortar(['volumes'], { url, width: 80 });
+  expect(stdout).toMatch(/^films .* degraded/m);
+});
+
+test('the bricks of an offline server are unknown in its zone, not down', async () => {
+  const [zone] = (await served.api.inject('/v1/zones')).json().items;
+  const column = zoneFields.at(-1)!;
+  expect(textOf(column, zone)).toBe('14/16, 2 unknown');
+  expect(textOf(column, { ...zone, bricks: { total: 6, up: 0, down: 0 } })).toBe('unknown');
+});
+
+test('the mesh says that the outage of a server in maintenance is expected', () => {
+  const { cluster, findings } = served.apiOptions.coordination.current();
+  const expected = { server: dead as ServerName, until: 0 };
+  const sentenceWith = (more: object) =>
+    viewConclusions({ cluster, findings: findings.map((each) => ({ ...each, ...more })) }, undefined)
+      .conclusions[0]?.sentence;
+  expect(sentenceWith({ expected })).toBe(
+    `${sentenceWith({})}; this is expected during the maintenance of gluster9`,
+  );
+});
+
 test('a volume that lacks a copy is degraded', async () => {
-  expect(await mortar('volumes')).toMatch(/^films +replicate .* 2\/3, degraded /m);
+  expect(await mortar('volumes')).toMatch(/^films +replicate .* 2\/3 (?!.*degraded.*degraded).* degraded/m);
   expect(await mortar('volumes', 'films')).toContain('\nstate: degraded (subvolume 1 has 2 of 3 copies)\n');
 });
 

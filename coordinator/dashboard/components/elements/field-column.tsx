@@ -51,7 +51,7 @@ function cellOf<T>(field: Field<T>, item: T, isExplained: boolean): ComponentChi
   const { kind, names, standing, parts } = field;
   const value = field.value(item);
   const number = typeof value === 'number' ? value : null;
-  if (parts !== undefined) return <OutOf part={parts(item)[0]} total={parts(item)[1]} />;
+  if (parts !== undefined && !parts(item)[2]) return <OutOf part={parts(item)[0]} total={parts(item)[1]} />;
   if (value === null) return field.isText ? null : <Size bytes={null} />;
   if (standing !== undefined) return <State of={standing(item)} isExplained={isExplained} />;
   if (kind === 'usage') return <Used freePercent={100 - (number ?? 0)} />;
