@@ -16,6 +16,13 @@ export function formatBytes(bytes: number): string {
   return `${sign}${String(roundFor(value))} ${units[unit]}`;
 }
 
+/** Rounds down to a size that `formatBytes` shows exactly, for a limit. */
+export function roundDownBytes(bytes: number): number {
+  const unit = 1024 ** Math.floor(Math.log2(Math.max(1, bytes)) / 10);
+  const step = bytes < 10 * unit ? unit / 10 : unit;
+  return Math.floor(Math.floor(bytes / step) * step);
+}
+
 /** Formats two sizes for a comparison: as `formatBytes` does, or in exact bytes if both would look the same. */
 export function formatSizes(a: number, b: number): readonly [string, string] {
   const [one, other] = [formatBytes(a), formatBytes(b)];

@@ -1,6 +1,7 @@
 // Creates a volume that is declared or requested, but does not exist yet. Before the servers form a pool, it is placed as if they did, so the result of a
 // declaration can be previewed as a whole.
 
+import { formatBytes } from '../../../shared/lib/bytes.ts';
 import { mostVolumes } from '../../../shared/model/declared/declared-volumes.ts';
 import type { ServerName, VolumeName } from '../../../shared/model/names.ts';
 import { placeOf } from '../../../shared/model/plan/brick-name.ts';
@@ -27,6 +28,7 @@ import { unsettledSlots } from './disks-to-prepare.ts';
 import {
   creationOf,
   describeDeclared,
+  largestSizeOf,
   optionsOf,
   planCreation,
   requestedBy,
@@ -71,7 +73,11 @@ export const createVolumeGoal: GoalRule<'create-volume'> = {
     }
     if ('missing' in found) {
       const what = `there is no room for ${name}, which is ${requested ? 'requested' : 'declared'} as ${describeDeclared(goal)}`;
-      const { missing, candidates } = found;
+      const { candidates } = found;
+      // It takes several searches, so a declared volume, which is tried all the time, does without.
+      const most = requested && goal.sizeBytes ? largestSizeOf(state, whole, server, declared) : 0;
+      const missing =
+        most === 0 ? found.missing : `the usable slots have room for about ${formatBytes(most)}`;
       return answerWithoutPlan({ volume: name, kind: 'no-room', what, reasons: [missing], candidates });
     }
     const first = isWhole

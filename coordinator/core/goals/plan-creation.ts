@@ -1,7 +1,7 @@
 // Writes the steps that create a declared volume: first blank disks and directories, then the volume, its options and its start. A crash
 // between two steps leaves empty directories, or a volume that clients cannot mount yet.
 
-import { formatBytes, formatExactBytes } from '../../../shared/lib/bytes.ts';
+import { formatBytes, formatExactBytes, roundDownBytes } from '../../../shared/lib/bytes.ts';
 import { counted } from '../../../shared/lib/counted.ts';
 import { type DeclaredVolume, sizeOf, typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { storageHosts } from '../../../shared/model/declared/storage-network.ts';
@@ -119,6 +119,47 @@ export function planCreation(
   const steps = stepsOf(state, cluster, goal, sets, expectedBytes, [...options, ...reserve]);
   const plan = writePlan(state, cluster, goal, steps, { reasons, after, placement });
   return { ...plan, reasons: [...plan.reasons, ...adviseOwnDisks(cluster, goal.volume, bricks, placeIn)] };
+}
+
+/** Each takes a search. */
+const mostBrickSizes = 12;
+
+/** About the largest size in bytes with which `declared` fits into the pool of `server`, rounded down as it is shown; 0 if none fits. */
+export function largestSizeOf(
+  state: State,
+  cluster: Cluster,
+  server: ServerName,
+  declared: DeclaredVolume,
+): number {
+  const volume = volumeToBe(
+    declared.name,
+    typeOf(declared),
+    server,
+    optionsOf(state, cluster, server, declared),
+  );
+  const context = contextOf(state, cluster, volume);
+  const kept = context.policy.level.freePercent / 100;
+  const rooms = cluster.slots.map(({ filesystem: disk }) =>
+    disk ? disk.freeBytes - kept * disk.sizeBytes : 0,
+  );
+  const sizes = [...new Set(rooms)].filter((room) => room > 0).sort((a, b) => b - a);
+  // Smaller bricks fit on more slots.
+  const totals = sizes
+    .filter((_, at) => at % Math.ceil(sizes.length / mostBrickSizes) === 0)
+    .map((room) => {
+      const bytes = Math.floor(0.99 * room) * shapeOf(volume.volume).dataBricks;
+      const subvolumes = Math.min(
+        declared.subvolumes ?? rooms.length,
+        Math.floor(Number.MAX_SAFE_INTEGER / bytes),
+      );
+      const { sets } = placeCreation(context, {
+        ...declared,
+        size: `${bytes * subvolumes}B`,
+        subvolumes,
+      }).placement;
+      return sets.length < (declared.subvolumes ?? 0) ? 0 : bytes * sets.length;
+    });
+  return roundDownBytes(Math.max(0, ...totals));
 }
 
 /** Finds places for the bricks of the new volume under its policy. Its declared tags narrow the choice further. */
