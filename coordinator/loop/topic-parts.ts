@@ -27,11 +27,13 @@ export function topicParts({ state, cluster, ...concluded }: Current, writes: nu
   const pausing = plans
     .filter(({ status }) => status === 'paused')
     .map((record) => unstoppedWork(state, cluster, record));
+  // Most obstacles to an approval come with one of these.
+  const obstacles = plans.some(({ status }) => status === 'proposed') ? [state.intent, ...findings] : [];
   return {
     health: [...findings, ...plans, ...freshness, ...reports, state.intent, state.own.group],
     servers,
     volumes: [...servers, ...decisions, ...state.policies.values(), state.intent, state.scrubs],
-    plans: [...plans, ...work, ...pausing],
+    plans: [...plans, ...work, ...pausing, ...obstacles],
     mesh: [...state.views.values(), ...freshness],
     configuration: [
       state.declaration,

@@ -11,7 +11,7 @@ import { whyPaused } from '../../core/execution/pause-plan.ts';
 import { goalMissed } from '../../core/execution/rules/move-rules.ts';
 import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
 import type { Current } from '../../loop/current.ts';
-import { type Standing, standing } from './standing.ts';
+import { type Standing, standing, withNote } from './standing.ts';
 
 type Seen = Pick<Current, 'state' | 'cluster'>;
 
@@ -25,9 +25,20 @@ const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> =
   cancelled: 'quiet',
 };
 
-/** A plan is `waiting` while it is held or its next step has a reason not to begin, and `pausing` until its work has stopped. */
-export function planStanding(record: PlanRecord, { state, cluster }: Seen): Standing {
+/**
+ * A plan is `waiting` while it is held or its next step has a reason not to begin, and `pausing` until its work has stopped. A proposal with
+ * an `obstacle` is `blocked`.
+ */
+export function planStanding(
+  record: PlanRecord,
+  { state, cluster }: Seen,
+  obstacle: string | null = null,
+): Standing {
   const { plan, status, steps, startedAt, endedAt, stop, message } = record;
+  if (obstacle !== null) {
+    const reason = `the plan cannot be approved now: ${obstacle}`;
+    return withNote(standing(planWords.proposed, 'warning', { reason }), 'blocked', 'warning');
+  }
   const hold = status === 'paused' || status === 'running' ? whyPaused(state, record) : null;
   const work = hold === null ? null : unstoppedWork(state, cluster, record);
   if (work !== null && status === 'paused') return standing('pausing', 'warning', { reason: work });
@@ -47,12 +58,12 @@ export function planStanding(record: PlanRecord, { state, cluster }: Seen): Stan
 
 const stepSeverities = { waiting: 'quiet', done: 'good', failed: 'critical' } as const;
 
-/** A step is interrupted if its plan ended while it was in progress. */
+/** A step is interrupted if its plan ended while it was in progress. Its work went on after its last report, until the stop. */
 export function stepStanding({ status, message: reason }: StepProgress, { endedAt }: PlanRecord): Standing {
   if (status !== 'ordered') return standing(status, stepSeverities[status], { reason });
   if (endedAt === null) return standing('in progress', 'busy', { reason });
   return standing('interrupted', 'quiet', {
-    reason: reason && `last report: ${reason.replace(' so far', '')}`,
+    reason: reason && `last report: ${reason.replace(' so far', '').replace(/^moved/, '$& at least')}`,
   });
 }
 

@@ -36,6 +36,10 @@ const summary = {
   finding: Type.Optional(FindingName),
   status,
   standing: Standing,
+  /** Why the plan cannot be approved now. Null if it can, and for a plan that is not pending approval. */
+  obstacle: Nullable(Type.String()),
+  /** If it can be approved now: what it will then wait for, and what a move of files leaves possible. */
+  caveats: Type.Array(Type.String()),
   /** Such as `adds 7.8 TiB with 3 bricks`. Null if it neither changes the size nor moves files. */
   effect: Nullable(Type.String()),
   /** Identifies the content for an approval: the same steps and losses for the same goal have the same hash. */
@@ -102,10 +106,6 @@ export const PlanView = Type.Object({
   details: Plan.properties.details,
   /** Null unless a heal, a rebalance or a removal of bricks is in progress. */
   job: Nullable(JobView),
-  /** Why the plan cannot be approved now. Null if it can, and for a plan that is not pending approval. */
-  obstacle: Nullable(Type.String()),
-  /** If it can be approved now: what it will then wait for, and what a move of files leaves possible. */
-  caveats: Type.Array(Type.String()),
   /** Events of the plan, oldest first. The query parameters `limit` and `cursor` apply to this list. */
   journal: JournalView,
 });
@@ -142,6 +142,7 @@ export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {
 /** Returns a plan without its steps. */
 export function summarizePlan(record: PlanRecord, { state, cluster }: Seen): PlanSummary {
   const { plan, steps } = record;
+  const obstacle = record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null;
   const count = (wanted: StepProgress['status']) => steps.filter((step) => step.status === wanted).length;
   return {
     id: plan.id,
@@ -159,7 +160,9 @@ export function summarizePlan(record: PlanRecord, { state, cluster }: Seen): Pla
     copysets: plan.copysets,
     scatterWidth: plan.scatterWidth,
     status: record.status,
-    standing: planStanding(record, { state, cluster }),
+    standing: planStanding(record, { state, cluster }, obstacle),
+    obstacle,
+    caveats: record.status === 'proposed' && obstacle === null ? caveatsOf(record, { state, cluster }) : [],
     effect: describeEffect(plan),
     approvedBy: record.approvedBy,
     startedAt: record.startedAt,
@@ -197,7 +200,6 @@ export function viewPreview(
 
 /** Returns a plan with its steps and one page of its journal. */
 export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: JournalPage): PlanView {
-  const obstacle = record.status === 'proposed' ? whyNotStarted(state, cluster, record) : null;
   return {
     ...listPlan(record, { state, cluster }),
     steps: stepsOf(record).flatMap((step, index) => {
@@ -217,8 +219,6 @@ export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: 
     candidates: record.plan.candidates,
     balance: record.plan.balance ?? null,
     ...(record.plan.details && { details: record.plan.details }),
-    obstacle,
-    caveats: record.status === 'proposed' && obstacle === null ? caveatsOf(record, { state, cluster }) : [],
     journal: viewJournal(journal),
   };
 }

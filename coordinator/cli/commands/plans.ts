@@ -90,9 +90,7 @@ function describeStatus({ status, standing, stoppingSince }: PlanSummary): strin
 function describeApproval({ id, status, approvedBy, obstacle }: PlanView): string {
   if (approvedBy !== null) return `by ${approvedBy}`;
   if (status !== 'proposed') return 'no';
-  return obstacle === null
-    ? `not yet; to approve it: mortar plan approve ${id}`
-    : `not yet, and cannot be approved now: ${obstacle}`;
+  return obstacle === null ? `not yet; to approve it: mortar plan approve ${id}` : 'not yet';
 }
 
 function renderPlan(plan: PlanView, width: number | null): string {

@@ -2,7 +2,7 @@
 
 import type { ChangeTopic } from '../../../shared/model/change.ts';
 import type { AnswerOf, PathOf } from '../../api/contract.ts';
-import type { PlanView } from '../../api/views/plan-view.ts';
+import type { ListedPlan, PlanView } from '../../api/views/plan-view.ts';
 import type { Address } from './client.ts';
 
 export interface Question<T> extends Address<T> {
@@ -43,7 +43,7 @@ export const questions = {
   }),
   bricks: (filters: Filters) => question('/v1/bricks', filters, ['servers']),
   mounts: (filters: Filters) => question('/v1/mounts', filters, ['servers']),
-  mesh: (filters: Filters) => question('/v1/mesh', filters, ['mesh']),
+  mesh: (filters: Filters) => question('/v1/mesh', filters, ['mesh', 'findings']),
   declared: () => question('/v1/cluster/declared', {}, ['configuration']),
   clusterFile: () => question('/v1/cluster/file', {}, []),
   differences: () => question('/v1/cluster/diff', {}, ['configuration', 'findings']),
@@ -96,17 +96,14 @@ export const questions = {
     ...question(`/v1/volumes/${encode(name)}/history`, filters, ['volumes']),
     restMs: 15_000,
   }),
-  plans: (filters: Filters) => question('/v1/plans', filters, ['plans']),
+  plans: (filters: Filters): Question<Listed<ListedPlan>> => ({
+    ...question('/v1/plans', filters, ['plans']),
+    slowTopics: (list) => topicsOfObstacles(list?.items),
+  }),
   /** Without its journal, which can be long and has its own list. */
   plan: (id: string): Question<PlanView> => ({
     ...question(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans']),
-    // Any report or policy can change why it cannot be approved.
-    slowTopics: (plan) => (plan === null || plan.status === 'proposed' ? ['volumes'] : []),
-  }),
-  /** Why a plan in a list cannot be approved. While servers report, it is requested every 5 s. */
-  obstacle: (id: string) => ({
-    ...question(`/v1/plans/${encode(id)}`, { limit: 1 }, ['plans', 'volumes']),
-    restMs: 5_000,
+    slowTopics: (plan) => topicsOfObstacles(plan ? [plan] : []),
   }),
   maintenance: () => question('/v1/maintenance', {}, ['health']),
   notified: () => question('/v1/notifications', {}, ['findings', 'health', 'journal']),
@@ -116,6 +113,11 @@ export const questions = {
   audit: (filters: Filters) => question('/v1/audit', filters, ['journal']),
   journal: (filters: Filters) => question('/v1/journal', filters, ['journal']),
 };
+
+/** Any report or policy can change why a proposal cannot be approved. */
+function topicsOfObstacles(plans: readonly ListedPlan[] = []): ChangeTopic[] {
+  return plans.some(({ status }) => status === 'proposed') ? ['volumes'] : [];
+}
 
 const encode = encodeURIComponent;
 

@@ -73,7 +73,10 @@ function PlanTable({ plans }: { plans: readonly ListedPlan[] }) {
         growth: false,
         message: {
           title: 'Reason',
-          cell: ({ standing, reasons }) => <Linked text={standing.reason ?? reasons[0] ?? ''} />,
+          // The actions show the obstacle.
+          cell: ({ standing, reasons, obstacle }) => (
+            <Linked text={(obstacle === null && standing.reason) || (reasons[0] ?? '')} />
+          ),
         },
       }}
       action={(plan) => plan.status === 'proposed' && <PlanActions plan={plan} />}

@@ -142,7 +142,7 @@ test('an approval names the effect of a plan and the window that it will wait fo
 });
 
 test('an approval names the gate that holds it, and no wait that cannot come', async () => {
-  const { get, post } = await serve(clusterWith());
+  const { get, post, shown, agree } = await serve(clusterWith());
   const { proposed } = await post('volumes/films/plans', { goal: 'grow', propose: true });
   expect(await get(`plans/${proposed.id}`)).toMatchObject({ obstacle: null, caveats: [] });
   await post('maintenance', { servers: ['gluster2'] });
@@ -150,6 +150,21 @@ test('an approval names the gate that holds it, and no wait that cannot come', a
     obstacle: expect.stringContaining('gluster2'),
     caveats: [],
   });
+  expect(await shown('plans')).toBe('warning: pending approval (blocked)');
+  expect((await get('plans')).items[0].standing.reason).toMatch(/cannot be approved now: .*gluster2/);
+  await agree();
+});
+
+test('a volume that is too large is told a size that fits, also with several subvolumes', async () => {
+  const { post } = await serve(
+    buildState({ servers: alikeServers(3, { b1: {}, b2: {}, b3: { freePercent: 25 } }), volumes: {} }),
+  );
+  const decide = async (size: string) =>
+    (await post('volumes', { name: 'big', type: 'replica 3', size })).decision;
+  const [, most = ''] = /have room for about (\d+) GiB/.exec((await decide('900 TiB')).sentence) ?? [];
+  expect(Number(most)).toBeGreaterThan(100);
+  expect((await decide(`${most} GiB`)).kind).toBe('proposed');
+  expect((await decide(`${Number(most) + 4} GiB`)).kind).toBe('no-room');
 });
 
 test('the preview of a policy refuses the servers that saving it would', async () => {
@@ -172,7 +187,7 @@ test('plans are found by the word that they show, and a step of an ended plan is
   const progress = { ...steps[0].progress, status: 'ordered', message: 'moved 7 files so far' };
   expect(stepStanding(progress, { endedAt: morning } as never)).toMatchObject({
     word: 'interrupted',
-    reason: 'last report: moved 7 files',
+    reason: 'last report: moved at least 7 files',
   });
 });
 

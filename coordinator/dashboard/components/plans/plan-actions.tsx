@@ -1,25 +1,16 @@
 // The actions for a plan, depending on its status. Its risks are right above the approval.
 import { useState } from 'preact/hooks';
 import { type AccessRole, isDeletion } from '../../../../shared/model/access-roles.ts';
-import type { PlanSummary, PlanView } from '../../../api/views/plan-view.ts';
+import type { PlanSummary } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
-import { useAnswer } from '../../client/use-answer.ts';
 import { Linked } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { Risks } from './risks.tsx';
 import { Stakes } from './stakes.tsx';
 
-interface Props {
-  readonly plan: PlanSummary;
-  /** The same with its obstacle and caveats. Lists lack these, so they are loaded for a proposal. */
-  readonly whole?: PlanView | null;
-}
-
-export function PlanActions({ plan, whole }: Props) {
-  const { id, status, purpose, effect } = plan;
-  if (status === 'proposed' && whole === undefined) return <ListedProposal plan={plan} />;
+export function PlanActions({ plan }: { plan: PlanSummary }) {
+  const { id, status, purpose, effect, obstacle } = plan;
   const path = `/v1/plans/${encodeURIComponent(id)}` as const;
   const isProposed = status === 'proposed';
   return (
@@ -31,14 +22,14 @@ export function PlanActions({ plan, whole }: Props) {
           {effect !== null && `; it ${effect}`}
         </p>
       )}
-      {(isProposed || isShown(plan)) && <Risks of={plan.risks} caveats={whole?.caveats} />}
+      {(isProposed || isShown(plan)) && <Risks of={plan.risks} caveats={plan.caveats} />}
+      {obstacle !== null && !isShown(plan) && (
+        <p class="caveat">
+          <Linked text={plan.standing.reason ?? ''} />
+        </p>
+      )}
       <p class="actions">
-        {whole?.obstacle && (
-          <span>
-            <Linked text={`The plan cannot be approved now: ${whole.obstacle}`} />
-          </span>
-        )}
-        {isProposed && whole?.obstacle === null && <ApproveButton plan={plan} />}
+        {isProposed && obstacle === null && <ApproveButton plan={plan} />}
         {status === 'running' && <Action path={`${path}/pause`}>Pause</Action>}
         {status === 'paused' && (
           <Action path={`${path}/resume`} needs={roleFor(plan)} weight="main">
@@ -54,10 +45,6 @@ export function PlanActions({ plan, whole }: Props) {
       </p>
     </>
   );
-}
-
-function ListedProposal({ plan }: Props) {
-  return <PlanActions plan={plan} whole={useAnswer(questions.obstacle(plan.id)).value} />;
 }
 
 /** More names are in the risks above. */
