@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { makeFinding } from '../../coordinator/core/health/make-finding.ts';
 import { bundleDashboard } from '../../packaging/bundle-dashboard.ts';
 import { type Fleet, startFleet } from '../fleet/start-fleet.ts';
 import { GiB } from '../support/clusters/cluster-builder.ts';
@@ -216,6 +217,64 @@ describe.skipIf(missingForBrowser() !== null)('a form', { timeout: 240_000 }, ()
     await alice.getByText('the target ops was removed since it was read').waitFor();
     expect(await field(alice, 'Only these findings').inputValue()).toBe('brick-down');
     expect(await fleet.has('/v1/notifications/ops')).toBe(false);
+  });
+
+  test('that disappears because another user was first leaves its text, and says so', async () => {
+    const share = { name: 'gone', volume: 'archive', sizeBytes: GiB, allow: ['10.0.5.1'] };
+    expect(await fleet.send('POST', '/v1/shares', share)).toMatchObject({ status: 201 });
+    const [alice, bob] = await Promise.all([open('alice', '#/shares/gone'), open('bob', '#/shares/gone')]);
+    const notices = (page: Page) => page.locator('.banner', { hasText: 'Not saved' });
+    for (const page of [alice, bob]) {
+      await press(page, 'Freeze changes');
+      await type(page, 'Reason for the freeze', page === bob ? 'mine' : 'hers');
+    }
+    await submit(alice);
+    await notices(bob).getByText('Reason for the freeze: mine').waitFor();
+    expect(await notices(alice).count()).toBe(0);
+    await press(alice, 'Resume changes');
+    expect(await field(bob, 'Reason for the freeze').inputValue()).toBe('mine');
+    expect(await notices(bob).count()).toBe(0);
+
+    await press(bob, 'Change');
+    await type(bob, 'Size', '7 GiB');
+    await leaveAndReturn(bob);
+    await field(bob, 'Size').waitFor();
+    await press(alice, 'Delete');
+    await alice
+      .locator('button.grave', { hasText: /^Delete( anyway)?$/ })
+      .and(alice.locator(':has(+ button)'))
+      .click();
+    await notices(bob).getByText('Size: 7 GiB').waitFor(patience);
+    await bob.getByRole('link', { name: 'Go to the list' }).waitFor();
+    await look(bob, 'unsaved-edits');
+    await press(bob, 'Discard my edits');
+    await notices(bob).waitFor({ state: 'detached' });
+  });
+
+  test('of a mute keeps the cursor while its finding changes, and its text if another user mutes first', async () => {
+    const page = await open('bob', '');
+    const { items } = await fleet.get('/v1/findings');
+    let [round, mutedUntil] = [0, null as number | null];
+    const finding = { ...makeFinding('volume-full', 'films', ''), since: Date.now() };
+    await page.route('**/v1/findings?*', (route) => {
+      round += 1;
+      const changed = { ...finding, sentence: `films is full, round ${round}`, mutedUntil };
+      return route.fulfill({ json: { items: [changed, ...items], next: null } });
+    });
+    const announce = async (isFrozen: boolean) => {
+      const next = round + 1;
+      await fleet.send('PATCH', '/v1/cluster', { isFrozen });
+      await expect.poll(() => round, patience).toBeGreaterThanOrEqual(next);
+    };
+    await page.goto(`${fleet.url}/#/findings`);
+    const card = page.locator('.finding', { hasText: 'is full, round' });
+    await card.getByText('Mute', { exact: true }).click();
+    await typeSlowly(card.getByLabel('Reason'), 'new ');
+    await announce(true);
+    await page.keyboard.type('disks', { delay: 150 });
+    mutedUntil = Date.now() + 60_000;
+    await announce(false);
+    await page.locator('.banner').getByText('Reason: new disks').waitFor();
   });
 
   test('of the cluster file outlasts a link, and does not undo a later declaration', async () => {

@@ -85,7 +85,7 @@ describe.skipIf(missingForBrowser() !== null)('an admin', { timeout: 5 * limitMs
     await see(/mount -t glusterfs .*photos/, 'new-volume');
     await open('Settings');
     await press('Preview deletion');
-    await page.getByLabel('Type photos to confirm').fill('photos');
+    await page.getByLabel('Confirmation').fill('photos');
     await see('It starts after its approval', 'delete-volume');
     await carryOut('deleted');
     await open('Volumes');

@@ -69,6 +69,8 @@ describe.skipIf(missingForBrowser() !== null)('an administrator', () => {
     const web = '[[clients]]\nname = "web1"\naddress = "10.0.0.21"\n';
     const file = { name: 'cluster.toml', mimeType: 'text/plain', buffer: Buffer.from(before + web) };
     await page.getByLabel('Choose a file').setInputFiles(file);
+    // A browser ignores the choice of the file that the field still has.
+    expect(await page.getByLabel('Choose a file').inputValue()).toBe('');
     await press(page, 'Preview changes');
     await page.getByText('the client web1 (10.0.0.21) is declared').waitFor();
     await look(page, `apply-${size}`);

@@ -179,6 +179,27 @@ describe.skipIf(missingForBrowser() !== null)('who uses the page', () => {
     await banner.waitFor({ state: 'detached' });
   });
 
+  test('sees old data of a screen only without a connection, and with its age, also while requests hang', async () => {
+    const { page } = await visit(browser, served, '#/volumes');
+    await page.getByRole('link', { name: 'films' }).waitFor();
+    await page.getByRole('link', { name: 'Journal', exact: true }).click();
+    await page.locator('main:not(:has(.loading))', { hasText: 'Journal' }).waitFor();
+    await page.route(/\/v1\/(?!events)/, () => {});
+    await page.clock.setSystemTime(Date.now() + 60_000);
+    await page.goBack();
+    await page.locator('main:has(.loading)', { hasText: 'Volumes' }).waitFor();
+    expect(await page.getByRole('link', { name: 'films' }).count()).toBe(0);
+    // A screen that was never open has nothing to recall.
+    await page.goto(`${served.url}/#/shares`);
+    await page.getByRole('heading', { level: 1, name: 'Shares' }).waitFor();
+    await served.close();
+    const banner = page.locator('.banner', { hasText: 'Disconnected for' });
+    expect(await banner.innerText()).not.toContain('(read');
+    await page.goBack();
+    await banner.getByText(/\(read /).waitFor();
+    served = await servePage(shownState(), files);
+  });
+
   test('gets links to the other coordinators when its own is gone', async () => {
     const { page } = await visit(browser, served, '#/volumes');
     const members = [served.url, 'https://10.0.0.2:7480', undefined].map((url, index) => ({

@@ -63,6 +63,12 @@ export function findingsAbout(
   });
 }
 
+/** Identifies the card of a finding, also while its sentence changes: a new card would take the focus from its form. */
+export function cardKeyOf(finding: ListedFinding, all: readonly (ListedFinding | null)[]): string {
+  const { code, subject } = finding;
+  return `${code} ${subject} ${all.filter((each) => each?.code === code && each.subject === subject).indexOf(finding)}`;
+}
+
 function repairs({ volume, goal, finding }: ListedPlan, { code, subject }: ListedFinding): boolean {
   if (finding !== undefined) return finding.code === code && finding.subject === subject;
   return volume === subject && ['grow', 'rebalance'].includes(goal) && aboutSpace.includes(code);

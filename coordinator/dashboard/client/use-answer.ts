@@ -2,7 +2,7 @@
 import { useContext, useEffect, useState } from 'preact/hooks';
 import type { ChangeTopic } from '../../../shared/model/change.ts';
 import { Refusal, read } from './client.ts';
-import { ChangesContext } from './follow-changes.ts';
+import { type Changes, ChangesContext } from './follow-changes.ts';
 import { coordinatorNow } from './now.ts';
 import type { Question } from './questions.ts';
 import { createRedraws } from './redraws.ts';
@@ -16,15 +16,19 @@ export interface Answer<T> {
   readonly refusal: Refusal | null;
   /** The coordinator's time of the response. Ages in the data are relative to it. */
   readonly at: number;
+  /** Set while a response from an earlier visit is shown, until its request ends. */
+  readonly isRecalled?: true;
 }
 
 /** The wait before a request without a response is repeated. */
 export const retryMs = 5_000;
 const slowRestMs = 5_000;
+/** Events come once a second, so a response of this age is about as good as one on the screen. */
+const currentMs = 2_000;
 
 const nothingYet = { value: null, version: null, refusal: null, at: 0 };
 
-/** The last response of each path, shown at once when the user returns. */
+/** The last response of each path. */
 const remembered = new Map<string, Answer<unknown>>();
 const mostRemembered = 100;
 
@@ -45,17 +49,21 @@ export async function renewVersions(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-/** The oldest answer on the screen that is out of date or missing, because its newest request has failed. Null if there is none. */
-export function useFailedAnswer(): Answer<unknown> | null {
+/** The oldest answer on the screen that is out of date or missing, because its newest request has failed, or may hang if the connection `isLost`. */
+export function useFailedAnswer(isLost: boolean): Answer<unknown> | null {
   failures.use();
-  const failed = shown.values().filter(({ value, refusal }) => (value === null ? mayPass(refusal) : refusal));
+  const failed = shown
+    .values()
+    .filter(({ value, refusal, isRecalled }) =>
+      value === null ? mayPass(refusal) : refusal || (isLost && isRecalled),
+    );
   return [...failed].sort((a, b) => (a.at || Infinity) - (b.at || Infinity) || 0)[0] ?? null;
 }
 
 /** Sends the request now, and again after each change of its topics or a failure that may pass. */
 export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<T>): Answer<T> {
   const changes = useContext(ChangesContext);
-  const [answer, setAnswer] = useState<Answer<T>>(() => recall<T>(path) ?? nothingYet);
+  const [answer, setAnswer] = useState<Answer<T>>(() => recallAtOnce<T>(path, changes) ?? nothingYet);
 
   useEffect(() => {
     let asking: Promise<void> | null = null;
@@ -90,8 +98,9 @@ export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<
         void askNow();
       }, waitMs);
     };
-    const known = recall<T>(path);
+    const known = recallAtOnce<T>(path, changes);
     if (known !== null) setAnswer(known);
+    note(askNow, known === null || isShown(known) ? known : { ...known, isRecalled: true });
     void askNow();
     const leave = changes.follow((changed) => {
       const isAmong = (wanted: readonly ChangeTopic[] = []) =>
@@ -126,6 +135,17 @@ async function askOnce<T>(path: string): Promise<Answer<T>> {
     if (error.status === 404) remembered.delete(path);
     return { ...(recall<T>(path) ?? nothingYet), refusal: error };
   }
+}
+
+/** An older response would pass for the present state until the new one arrives. Without a connection, the banner has its age. */
+function recallAtOnce<T>(path: string, { loss }: Changes): Answer<T> | null {
+  const known = recall<T>(path);
+  const isCurrent = coordinatorNow() - (known?.at ?? 0) < currentMs || isShown(known);
+  return isCurrent || loss() !== null ? known : null;
+}
+
+function isShown(answer: Answer<unknown> | null): boolean {
+  return shown.values().some((each) => each === answer);
 }
 
 function recall<T>(path: string): Answer<T> | null {

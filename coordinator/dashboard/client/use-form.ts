@@ -29,6 +29,8 @@ interface Subject<Name extends string> {
 export interface Form<Name extends string = string> {
   /** Of the element. Buttons outside it name it. */
   readonly id: string;
+  /** Of its draft. */
+  readonly key: string;
   readonly fields: Readonly<Record<Name, Field>>;
   readonly values: Texts<Name>;
   readonly edits: Partial<Texts<Name>>;
@@ -91,6 +93,7 @@ export function useForm<Name extends string>(
 
   return {
     id,
+    key,
     fields,
     values,
     edits,

@@ -23,6 +23,7 @@ import { screens } from '../screens.ts';
 import { FreezeBanner, FreezeButton } from './freeze.tsx';
 import { Search } from './search.tsx';
 import { Settings } from './settings.tsx';
+import { UnsavedEdits } from './unsaved-edits.tsx';
 
 export function Frame({ onSignIn }: { onSignIn: () => void }) {
   const { screen, name } = useRoute();
@@ -151,7 +152,7 @@ const graceMs = 2_000;
 function ConnectionBanner({ group }: { group: GroupView | undefined }) {
   useNow();
   const loss = useLoss();
-  const failed = useFailedAnswer();
+  const failed = useFailedAnswer(loss !== null);
   const lostMs = loss === null ? 0 : Date.now() - loss.since;
   const age = failed?.value != null && (
     <>
@@ -174,6 +175,7 @@ function ConnectionBanner({ group }: { group: GroupView | undefined }) {
           {group && <OtherCoordinators group={group} />}
         </p>
       )}
+      <UnsavedEdits />
     </div>
   );
 }

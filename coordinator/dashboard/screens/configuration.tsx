@@ -13,7 +13,7 @@ type Content = NonNullable<ConfigurationView['wanted']>['content'];
 
 export function ConfigurationScreen({ name }: { name: string }) {
   return (
-    <Answered to={useAnswer(questions.configuration(name))}>
+    <Answered to={useAnswer(questions.configuration(name))} name={name}>
       {(configuration) => {
         const { wanted, standing, differences } = configuration;
         if (wanted === null) return <Undeclared name={name} />;

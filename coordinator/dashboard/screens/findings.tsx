@@ -2,6 +2,7 @@
 
 import type { Mute } from '../../../shared/model/findings/mute.ts';
 import { findingFields, muteFields } from '../../columns/findings.ts';
+import { cardKeyOf } from '../client/problems.ts';
 import { questions } from '../client/questions.ts';
 import { linkTo, useFilters } from '../client/route.ts';
 import { useAnswer } from '../client/use-answer.ts';
@@ -42,7 +43,7 @@ export function FindingsScreen() {
       >
         {(findings) =>
           findings.map((finding) => (
-            <FindingCard key={`${finding.code} ${finding.subject} ${finding.sentence}`} finding={finding}>
+            <FindingCard key={cardKeyOf(finding, findings)} finding={finding}>
               {finding.mutedUntil === null ? (
                 <div class="actions">
                   <Repairs finding={finding} />

@@ -21,7 +21,7 @@ import { JobFacts, Progress } from '../components/plans/progress.tsx';
 
 export function PlanScreen({ name }: { name: string }) {
   return (
-    <Answered to={useAnswer(questions.plan(name))}>
+    <Answered to={useAnswer(questions.plan(name))} name={name}>
       {(plan) => (
         <>
           <Title text={plan.purpose}>
@@ -35,7 +35,7 @@ export function PlanScreen({ name }: { name: string }) {
             {plan.approvedBy !== null && <span>approved by {plan.approvedBy}</span>}
           </p>
           <Sentence text={plan.standing.reason} />
-          <PlanActions plan={plan} whole={plan} />
+          <PlanActions plan={plan} />
           <Section title="Reasons">
             <Reasons of={plan.reasons} />
             <DetailTables of={plan.details} />

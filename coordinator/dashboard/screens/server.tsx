@@ -27,7 +27,7 @@ export function ServerScreen({ name }: { name: string }) {
   const findings = useAnswer(questions.findings({ server: name })).value?.items ?? [];
   const mounts = useAnswer(questions.mounts({ server: name })).value?.items ?? [];
   return (
-    <Answered to={useAnswer(questions.server(name))}>
+    <Answered to={useAnswer(questions.server(name))} name={name}>
       {(server, at) => (
         <>
           <Title text={name}>

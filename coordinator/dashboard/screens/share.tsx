@@ -18,7 +18,7 @@ export function ShareScreen({ name }: { name: string }) {
   const answer = useAnswer(questions.share(name));
   const isOperator = useMay('operator');
   return (
-    <Answered to={answer}>
+    <Answered to={answer} name={name}>
       {(share) => (
         <>
           <Title text={name}>

@@ -95,7 +95,7 @@ export function VolumeScreen({ name }: { name: string }) {
   const [filters] = useFilters();
   const tab = tabIn(filters);
   return (
-    <Answered to={useAnswer(questions.volume(name))}>
+    <Answered to={useAnswer(questions.volume(name))} name={name}>
       {(volume) => (
         <>
           <Title text={name}>

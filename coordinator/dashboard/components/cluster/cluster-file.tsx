@@ -74,6 +74,8 @@ export function ClusterFile() {
           onChange={({ currentTarget }) => {
             const [file] = currentTarget.files ?? [];
             if (file !== undefined) void load(() => textIn(file));
+            // Otherwise the same file, edited since, could not be chosen again.
+            currentTarget.value = '';
           }}
         />
         <button type="button" onClick={() => void load(loadExisting)}>

@@ -3,7 +3,7 @@ import type { ListedFinding } from '../../../../shared/model/findings/finding.ts
 import { wordsBeforeCommand } from '../../../../shared/model/findings/remedy.ts';
 import type { ListedPlan } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
-import type { Problem } from '../../client/problems.ts';
+import { cardKeyOf, type Problem } from '../../client/problems.ts';
 import { isCommandOffered } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
 import { Badge } from '../elements/badge.tsx';
@@ -14,17 +14,14 @@ import { Consequences, Severity } from './finding-card.tsx';
 import { Repairs } from './repairs.tsx';
 
 export function ProblemList({ problems }: { problems: readonly Problem[] }) {
+  const findings = problems.map(({ finding }) => finding);
   return (
     <>
       {problems.map(({ finding, plan }) =>
         finding === null ? (
           plan !== null && <Approval key={plan.id} plan={plan} />
         ) : (
-          <OpenFinding
-            key={`${finding.code} ${finding.subject} ${finding.sentence}`}
-            finding={finding}
-            plan={plan}
-          />
+          <OpenFinding key={cardKeyOf(finding, findings)} finding={finding} plan={plan} />
         ),
       )}
     </>

@@ -5,6 +5,7 @@ import type { AccessRole } from '../../../../shared/model/access-roles.ts';
 import type { AnswerOf, BodyOf, ChangeMethod, PathOf } from '../../../api/contract.ts';
 import { useMay } from '../../client/caller.ts';
 import { asRefusal, change } from '../../client/client.ts';
+import { setSending } from '../../client/closed-forms.ts';
 import { mostRows, save } from '../../client/csv.ts';
 import { renewVersions } from '../../client/use-answer.ts';
 import type { Form } from '../../client/use-form.ts';
@@ -144,6 +145,7 @@ export function useAttempt(form?: Form) {
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (form?.check() === false) return;
     setBusy(true);
+    if (form) setSending(form, true);
     setProblem(null);
     try {
       await work();
@@ -155,6 +157,7 @@ export function useAttempt(form?: Form) {
       if (status === 409) void renewVersions();
     } finally {
       setBusy(false);
+      if (form) setSending(form, false);
     }
   }
 

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { readList } from '../../../../shared/lib/read-value.ts';
+import { useWatchedForm } from '../../client/closed-forms.ts';
 import type { Field, Form } from '../../client/use-form.ts';
 import { Checkboxes, Select } from './controls.tsx';
 
@@ -21,6 +22,7 @@ export function FormFields({ form, layout = 'box', title, children, ...rest }: P
   const element = useRef<HTMLFormElement>(null);
   const shown = Object.entries(form.fields).filter(([, { isHidden }]) => !isHidden && layout !== 'own');
   const invalid = Object.keys(form.problems.at).length;
+  useWatchedForm(form);
   useLayoutEffect(() => {
     // On a phone, the field may be far above the button.
     if (document.activeElement?.matches('input, textarea')) return;

@@ -89,7 +89,7 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
   const form = useForm(`choices ${key}`, choiceFields(open));
   const isOutdated = JSON.stringify(form.edits) !== typed;
   const confirmation = useForm(`confirm ${key}`, {
-    confirm: { label: `Type ${preview.decision.volume} to confirm` },
+    confirm: { label: 'Confirmation', hint: `Type ${preview.decision.volume} to confirm` },
   });
   const needsName = 'goal' in wanted && isDeletion(wanted.goal);
 
@@ -109,6 +109,8 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       <Sentence text={decision.sentence} />
       <DetailTables of={guidance?.details} />
       {open.length > 0 && <ChoiceForm form={form} onChoose={choose} />}
+      <Stakes of={plan?.stakes} />
+      {plan !== null && <Risks of={plan.risks} caveats={preview.caveats} />}
       {plan === null ? (
         <Reasons of={furtherReasons(decision)} isLinked />
       ) : (
@@ -124,8 +126,6 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       )}
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
-      <Stakes of={plan?.stakes} />
-      {plan !== null && <Risks of={plan.risks} caveats={preview.caveats} />}
       {plan !== null && needsName && <FormFields form={confirmation} layout="rows" />}
       <p class="actions">
         {plan !== null && (
