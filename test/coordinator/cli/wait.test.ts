@@ -73,7 +73,8 @@ function oneByOne<T>(answers: readonly T[]): () => T | undefined {
 }
 
 test('it tells each step, then the result', async () => {
-  const next = oneByOne([...running, ...running.slice(1), { ...plan, status: 'done', steps: [] }]);
+  const proposal = { ...plan, status: 'proposed', steps: [] };
+  const next = oneByOne([proposal, ...running, ...running.slice(1), { ...plan, status: 'done', steps: [] }]);
   const url = await serve((request) => (request.startsWith('POST') ? running[0] : next()));
   expect(await runMortar(['plan', 'approve', plan.id, '--hash', 'a', '--wait'], { url })).toEqual({
     code: 0,
