@@ -171,7 +171,6 @@ export function createNotifier(edges: {
 }
 
 function describeMissing(name: string | null, known: readonly string[]): string {
-  if (known.length === 0)
-    return 'no notification targets; to add one, use the dashboard or [notify] in /etc/mortar/coordinator.toml';
+  if (known.length === 0) return 'no notification targets; to add one: mortar notify add';
   return `unknown notification target ${name}${didYouMean(name ?? '', known)}`;
 }

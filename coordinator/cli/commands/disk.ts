@@ -60,7 +60,10 @@ export function addDiskCommand(program: MortarCommand): void {
 async function replace(run: Run, subject: string, word: string, options: ReplaceOptions): Promise<void> {
   const { server } = readDisk(subject, 'SERVER:MOUNT, such as gluster1:/bricks/b1');
   const path = '/v1/findings/disk-failed/plans';
-  const wanted = { subject: subject.trim().replace(/\/+$/, ''), device: await findDevice(run, server, word) };
+  const wanted = {
+    subject: subject.trim().replace(/\/+$/, ''),
+    device: await findDevice(run, server, word.replace(`${server}:`, '')),
+  };
   const preview = await requestPlan(run, path, wanted);
   const isPossible = preview.decision.kind === 'proposed';
   if (!isPossible) run.terminal.exitWith(2);

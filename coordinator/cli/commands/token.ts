@@ -42,9 +42,9 @@ function describeNewToken(token: NewTokenView): string {
   const missing =
     leftOut.length === 0
       ? ''
-      : `These lines do not reach ${leftOut.join(', ')} from other hosts: check host and tls under [http] in coordinator.toml there.\n`;
+      : `# These lines do not reach ${leftOut.join(', ')} from other hosts: check host and tls under [http] in coordinator.toml there.\n`;
   const certificate = fingerprint === null ? '' : `export MORTAR_FINGERPRINT=${fingerprint}\n`;
-  return `export MORTAR_URL=${shellWord(urls.join())}\n${certificate}export MORTAR_TOKEN=${text}\n${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n${missing}`;
+  return `export MORTAR_URL=${shellWord(urls.join())}\n${certificate}export MORTAR_TOKEN=${text}\n# ${name} has the role ${role} until ${atTime(expiresAt)}. The token is not shown again.\n${missing}`;
 }
 
 const tokenList: List<ListedToken> = {

@@ -38,7 +38,7 @@ export async function installAgent(
 
 function adviseLogin(error: unknown): never {
   const advice =
-    'This needs ssh as root, or sudo without a password. Otherwise: mortar server install --print';
+    'Without ssh as root, or as a user with sudo and no password for it: mortar server install --print';
   throw new MortarError('command-failed', `${describeError(error)}\n${advice}`);
 }
 

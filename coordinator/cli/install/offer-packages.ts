@@ -45,7 +45,7 @@ export async function describeOffer(
   if (joining === 0) await client.send('DELETE', `/v1/join-tokens/${id}`, {});
   const { host, port } = present(parseJoinToken(token), 'the new token').door;
   const parts = [
-    `Within an hour, run this line as root on ${printable(hosts.join(', '))}, one after the other:`,
+    `Within an hour, run this line as root on ${printable(hosts.join(', then '))}:`,
     downloadLine(`https://${hostInUrl(host)}:${port}${agentArchive.url}`, hash('sha256', archive)),
     ...(joining === 0 ? [] : ['A host that has not joined asks for this token:', token]),
     'For the next steps, then run here: mortar server install',

@@ -41,13 +41,12 @@ export function whyPaused({ intent }: State, record: PlanRecord): string | null 
 
 const startingSteps: ReadonlySet<Step['kind']> = new Set(['mount-disk', 'start-glusterd', 'force-start']);
 
-/** Whether a repair only starts what a server that was away lacks, or replaces its dead disk. Its maintenance waits for that. */
+/** Whether a repair only starts what the server of a maintenance lacks, or replaces its dead disk. Its outage may have gone unseen. */
 export function bringsBack(
-  { server, leftAt, doneAt }: Maintenance,
+  { server }: Maintenance,
   { code, subject }: FindingName,
   steps: readonly Step[],
 ): boolean {
-  if ((leftAt ?? doneAt) === null) return false;
   if (code === 'disk-failed') return subject.startsWith(`${server}:`);
   return steps.every((step) => step.server === server && startingSteps.has(step.kind));
 }

@@ -25,7 +25,7 @@ async function replace(line: string, state: LostDisk['state'], answer?: string, 
   return { ...ended, again, orders: served.orders.map(({ step }) => step.kind), ...stored(served.store) };
 }
 
-test.each(['/dev/sdx', 'sdx', 'WD-2'])('swaps a failed disk for %s', async (device) => {
+test.each(['/dev/sdx', 'sdx', 'gluster3:/dev/sdx', 'WD-2'])('swaps a failed disk for %s', async (device) => {
   expect(await replace(`${lostSubject} ${device}`, 'failed')).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('/dev/sdx on gluster3 (100 GiB, serial WD-2) will be formatted'),

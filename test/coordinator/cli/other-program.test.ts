@@ -27,6 +27,7 @@ const samples: Record<string, readonly string[]> = {
   disk: ['gluster1:/dev/sdb'],
   id: ['0123456789'],
   'option=value': ['features.shard=on'],
+  'server:mount': ['gluster1:/bricks/b1'],
   size: ['1GiB'],
   target: ['root@backup1::films'],
 };

@@ -52,7 +52,7 @@ test('a token that is made on the socket opens the port for its role, until it i
 
   const made = await runMortar(['token', 'create', 'carol', '--ttl', '2h'], { url: socket });
   const token =
-    /^export MORTAR_URL=http:\S+\nexport MORTAR_TOKEN=(\S+)\ncarol has the role viewer until .*\n$/.exec(
+    /^export MORTAR_URL=http:\S+\nexport MORTAR_TOKEN=(\S+)\n# carol has the role viewer until .*\n$/.exec(
       made.stdout,
     )?.[1] ?? '';
   expect(await runMortar(['plans'], { url: port, token })).toMatchObject({ code: 0, stderr: '' });

@@ -4,6 +4,7 @@ import type { Finding } from '../../../../shared/model/findings/finding.ts';
 import type { PlanId } from '../../../../shared/model/names.ts';
 import { isGrowth } from '../../../../shared/model/plan/goal.ts';
 import type { Plan } from '../../../../shared/model/plan/plan.ts';
+import { movesFiles } from '../../../../shared/model/plan/step.ts';
 import { isUnbalanced } from '../../../../shared/model/policy/is-unbalanced.ts';
 import { isSharedStorage } from '../../../../shared/model/volume/shared-storage.ts';
 import { isSharded } from '../../../../shared/model/volume/volume.ts';
@@ -218,7 +219,7 @@ function detailsOfPlan(
   const isOpen = status === 'proposed' || status === 'running' || status === 'paused';
   const givesSpace = isHelpful(plan);
   const isMove = plan.goal.kind === 'rebalance' && !plan.goal.isLayoutOnly;
-  if (status === 'proposed' && givesSpace && (isMove || plan.risks.length > 0))
+  if (status === 'proposed' && givesSpace && (plan.steps.some(movesFiles) || plan.risks.length > 0))
     return { as: isMove ? 'move-proposed' : 'risk-proposed', PLAN: plan.id };
   if (!isOpen || !givesSpace) return null;
   if (status !== 'running') return { as: status, PLAN: plan.id };

@@ -146,7 +146,7 @@ export const aboutServers = {
     cause:
       'The receiver or the mail server is down, its address or password is wrong, or a firewall blocks the connection.',
     remedy:
-      'Fix the error shown in the finding, or correct the target on the dashboard. If it is under [notify] in /etc/mortar/coordinator.toml, correct it there and run systemctl reload mortar-coordinator. To test it: mortar notify test.',
+      'Fix the error shown in the finding, or correct the target on the dashboard or with mortar notify add --replace. If it is under [notify] in /etc/mortar/coordinator.toml, correct it there and run systemctl reload mortar-coordinator. To test it: mortar notify test.',
   },
   'clock-differs': {
     severity: 'warning',

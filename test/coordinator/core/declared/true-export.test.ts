@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { viewExport } from '../../../../coordinator/api/views/declaration-view.ts';
 import { compareDeclarations } from '../../../../coordinator/core/declared/compare-declarations.ts';
 import { withoutPolicies } from '../../../../coordinator/core/declared/declared-policies.ts';
+import { withOwnSettings } from '../../../../coordinator/core/declared/own-settings.ts';
 import { withoutServer } from '../../../../coordinator/core/declared/without-server.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
@@ -65,7 +66,8 @@ test.each<[string, string, string, boolean]>([
   const current = stateWith(file(text));
   const { cluster } = viewExport(current);
   expect(cluster.volumes).toEqual(file(vol1(settings)).volumes);
-  expect(compareDeclarations(file(text), cluster, current.cluster.volumes)).toHaveLength(Number(isChange));
+  const { declared } = withOwnSettings(current.state, current.cluster, cluster);
+  expect(compareDeclarations(declared, cluster, current.cluster.volumes)).toHaveLength(Number(isChange));
 });
 
 test.each([

@@ -143,7 +143,7 @@ test.each(['unmounted', 'shut-down'] as const)('a disk that is only %s is mounte
 
 test.each([
   ['has returned from its maintenance', 'gluster3', morning - 60_000, true],
-  ['is about to go offline', 'gluster3', null, false],
+  ['was not seen offline in its maintenance', 'gluster3', null, true],
   ['waits for the maintenance of another', 'gluster1', morning - 60_000, false],
 ])('the unmounted disk of a server that %s', (_, server, leftAt, isMounted) => {
   const lost = failed(withLostDisk(), { change: reportingLost('unmounted') });

@@ -130,7 +130,7 @@ describe('a disk that is no slot', () => {
 
   test.each([
     ['has returned from its maintenance', 'gluster3', morning - 60_000, true],
-    ['is about to go offline', 'gluster3', null, false],
+    ['was not seen offline in its maintenance', 'gluster3', null, true],
     ['waits for the maintenance of another', 'gluster1', morning - 60_000, false],
   ])('on a server that %s', (_, server, leftAt, isSwapped) => {
     const maintenance = {
