@@ -36,6 +36,7 @@ writeFileSync(declaration, 'servers = [{ name = "gluster1", address = "10.0.0.1"
 afterAll(() => rmSync(dirname(declaration), { recursive: true }));
 const requiredOptions: Record<string, readonly string[]> = {
   'share create': ['--volume', 'films', '--size', '1GiB'],
+  'notify add email': ['--host', 'mail.example.org', '--from', 'a@example.org', '--to', 'b@example.org'],
   'volume allow': ['10.0.5.7'],
   'saved delete': ['0123456789'],
   apply: ['--file', declaration],
