@@ -69,8 +69,14 @@ export function errorCodeOf(error: unknown): ErrorCode {
   return error instanceof MortarError ? error.code : 'internal';
 }
 
+/** Node has no names for these errors of Linux. */
+const unnamedCodes: Readonly<Record<string, string>> = {
+  'Unknown system error -116': 'ESTALE',
+  'Unknown system error -122': 'EDQUOT',
+};
+
 /** Returns the code of a system or Node error (`ENOENT`), or null for any other error. */
 export function systemCodeOf(error: unknown): string | null {
   if (error instanceof MortarError || !(error instanceof Error)) return null;
-  return 'code' in error && typeof error.code === 'string' ? error.code : null;
+  return 'code' in error && typeof error.code === 'string' ? (unnamedCodes[error.code] ?? error.code) : null;
 }

@@ -1,4 +1,6 @@
 // Chains of causes in one line, whatever was thrown.
+import { constants } from 'node:os';
+import { getSystemErrorName } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { describeError, errorCodeOf, MortarError, systemCodeOf } from '../../../shared/lib/errors.ts';
 
@@ -34,6 +36,11 @@ test('only a MortarError has a code of its own; all else is internal', () => {
 test.each([
   ['an error of the system', Object.assign(new Error('gone'), { code: 'ENOENT' }), 'ENOENT'],
   ['an error of Mortar, whose code is another vocabulary', new MortarError('not-found', 'x'), null],
+  ...(['ESTALE', 'EDQUOT'] as const).map((code): [string, Error, string] => [
+    `${code}, which Node does not name`,
+    Object.assign(new Error(), { code: getSystemErrorName(-constants.errno[code]) }),
+    code,
+  ]),
   ['an error without a code', new Error('x'), null],
   ['what is no error', { code: 'ENOENT' }, null],
 ])('the system’s code of %s', (_, error, code) => {

@@ -21,7 +21,7 @@ import {
   settleLateNames,
 } from './hard-links.ts';
 import { judgeWatch } from './judge-watch.ts';
-import { type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
+import { firstError, type MoveWork, syncBricks, withoutOwn } from './move-mounts.ts';
 import { type MoveRecord, noteMove, placeIn, writeRecord } from './move-record.ts';
 import { moveSpecial } from './move-special.ts';
 import { settleMove } from './settle-move.ts';
@@ -80,7 +80,9 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
       ...migration,
       mend: (home: string) => mend(record, { ...migration, source }, home, work),
     };
-    if (await settleMove(record, work, witness)) {
+    // A client can delete the file between two calls, once.
+    const settle = (): Promise<boolean> => settleMove(record, work, witness);
+    if (await settle().catch((error: unknown) => (isVanished(error) ? settle() : Promise.reject(error)))) {
       // The old copy has a name that the record lacks.
       if (fstatSync(source.descriptor).nlink > 1) await noteMove(record, 'touched', work);
       return 'moved';
@@ -88,6 +90,10 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
     return migration.isTouched ? 'touched' : migration.isRefused ? 'open' : 'failed';
   });
   return result ?? 'touched';
+}
+
+function isVanished(error: unknown): boolean {
+  return ['ESTALE', 'ENOENT'].includes(systemCodeOf(firstError(error)) ?? '');
 }
 
 /** A link file inherits the default ACL of its directory, and GlusterFS sets that of the source only after the mode. */
