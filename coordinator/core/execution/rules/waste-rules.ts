@@ -1,6 +1,7 @@
 // The rules of the steps that count and free waste.
 import type { StepOf } from '../../../../shared/model/plan/step.ts';
 import type { BrickWasteStep } from '../../../../shared/model/plan/waste-steps.ts';
+import { hasFailed } from '../../../../shared/model/report/section.ts';
 import { mostOpenInodes, mostSpared } from '../../../../shared/model/report/waste.ts';
 import { mountsOn } from '../../clients/waste-users.ts';
 import { bricksOf, type Cluster, type ClusterBrick, serverNamed } from '../../cluster/cluster.ts';
@@ -42,10 +43,13 @@ export function withSpared(
   return { ...step, spared: [...new Set(spared)].sort(), open: [...new Set(open)].sort() };
 }
 
+/** A server of the pool is asked even without a mount, for libgfapi. */
 function openOn(host: string, { volume, repair }: FreeWaste, cluster: Cluster): string[] | undefined {
-  return mountsOn(serverNamed(cluster, host), volume)
-    .map(({ openFiles }) => openFiles?.checked)
-    .find((checked) => checked?.repair === repair)?.inodes;
+  const server = serverNamed(cluster, host);
+  const mounts = mountsOn(server, volume);
+  if (mounts.length === 0 && server?.isFresh && !hasFailed(server.state.report.sections.mounts)) return [];
+  return mounts.map(({ openFiles }) => openFiles?.checked).find((checked) => checked?.repair === repair)
+    ?.inodes;
 }
 
 export function brickOfStep(step: BrickWasteStep, cluster: Cluster): ClusterBrick | undefined {

@@ -16,7 +16,7 @@ import { approveRepair, previewRepair } from '../../../support/plans/repairs.ts'
 import { counted, stateOf } from '../../../support/reports/waste-counts.ts';
 
 /** gluster3 has no brick, and mounts the volume. */
-function mounting(openFiles?: OpenFiles, repair = ''): State {
+function mounting(openFiles?: OpenFiles, repair = '', hasMount = true): State {
   const of = { ...cluster(12), servers: alikeServers(3, { b1: { freePercent: 12 } }) };
   const state = stateOf(of, { waste: { ...counted(60), checked: { repair, spared: [] } } });
   const mount = {
@@ -25,7 +25,7 @@ function mounting(openFiles?: OpenFiles, repair = ''): State {
   };
   const servers = [...state.servers].map(([name, server]) => {
     const { sections } = server.report;
-    const mounts = { ...sections.bricks, value: name === 'gluster3' ? [mount] : [] };
+    const mounts = { ...sections.bricks, value: name === 'gluster3' && hasMount ? [mount] : [] };
     return [name, { ...server, report: { ...server.report, sections: { ...sections, mounts } } }] as const;
   });
   return { ...state, servers: new Map(servers) as State['servers'] };
@@ -51,6 +51,13 @@ test('a server of the pool without bricks or mounts is asked too, because it may
   );
   const { plan } = previewRepair(state, 'space-wasted', 'vol1');
   expect(plan?.steps[0]).toMatchObject({ kind: 'check-open-files', server: 'gluster3' });
+});
+
+test('the deletion does not wait for the open files of a server without a mount', () => {
+  const state = mounting({}, '', false);
+  const free = previewRepair(state, 'space-wasted', 'vol1').plan?.steps.at(-1) as StepOf<'free-waste'>;
+  expect(free.hosts).toEqual(['gluster3']);
+  expect(ruleOf(free).whyNotYet(free, viewCluster(mounting({}, free.repair, false), morning))).toBeNull();
 });
 
 test('a host with an older kernel prevents the repair, and is named', () => {
