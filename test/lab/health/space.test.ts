@@ -83,6 +83,12 @@ describeLab('what Mortar says of a volume, and what a mount shows', () => {
       const { code, stdout, stderr } = await runMortar(['volume', ...args], { url: mortar.url });
       expect(code, stdout + stderr).toBe(0);
     };
+    // The servers report the changes of the last case one after the other.
+    const dryRun = ['volume', 'set', 'coded', ...settings, '--dry-run'];
+    await mortar.until(
+      'equal reports',
+      async () => (await runMortar(dryRun, { url: mortar.url })).code === 0,
+    );
     await change('set', 'coded', ...settings);
     expect(await isSet()).toEqual([true, true]);
     await change('reset', 'coded', ...Object.keys(options));
