@@ -80,3 +80,8 @@ export function systemCodeOf(error: unknown): string | null {
   if (error instanceof MortarError || !(error instanceof Error)) return null;
   return 'code' in error && typeof error.code === 'string' ? (unnamedCodes[error.code] ?? error.code) : null;
 }
+
+/** Whether a call in a mount of GlusterFS has found no such file. A brick answers ESTALE for an unknown gfid. */
+export function isGoneInMount(error: unknown): boolean {
+  return ['ENOENT', 'ESTALE'].includes(systemCodeOf(error) ?? '');
+}

@@ -2,7 +2,7 @@
 // have a name. Each is mounted separately, because a set would hide a name that only one of its bricks has.
 import { lstat } from 'node:fs/promises';
 import { present } from '../../../../shared/lib/assert.ts';
-import { systemCodeOf } from '../../../../shared/lib/errors.ts';
+import { isGoneInMount } from '../../../../shared/lib/errors.ts';
 import { hourMs, minuteMs } from '../../../../shared/lib/time.ts';
 import type { Trash, WasteAmount } from '../../../../shared/model/report/waste.ts';
 import { mapAtMost } from '../../../../shared/runtime/map-at-most.ts';
@@ -95,11 +95,9 @@ async function namelessOwners(gfids: readonly string[], work: WasteWork): Promis
 }
 
 async function namelessElsewhere(gfids: readonly string[], work: WasteWork): Promise<readonly string[]> {
-  // A brick gives the second answer for an unknown gfid.
-  const isAbsent = (error: unknown): boolean => ['ENOENT', 'ESTALE'].includes(systemCodeOf(error) ?? '');
   let left = gfids;
   for (const { client } of work.graph.bricks.toSpliced(work.position, 1))
-    left = await namelessIn(client, left, work, isAbsent);
+    left = await namelessIn(client, left, work, isGoneInMount);
   return left;
 }
 

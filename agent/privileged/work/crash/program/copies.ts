@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { closeSync, constants, fsyncSync, lstatSync, openSync, readSync } from 'node:fs';
-import { describeError, MortarError, systemCodeOf } from '../../../../../shared/lib/errors.ts';
+import { describeError, isGoneInMount, MortarError } from '../../../../../shared/lib/errors.ts';
 import { anyOf, attribute, blameAttributes } from '../../../brick/attributes.ts';
 import { withExisting } from '../../../brick/entries/open-entry.ts';
 import { type SaveEdges, saveAttributes, saveCopy } from '../../../brick/entries/save-copy.ts';
@@ -62,7 +62,7 @@ function unlessDeleted<T>(peer: Peer, call: () => T): T | null {
   try {
     return call();
   } catch (error) {
-    if (!['ENOENT', 'ESTALE'].includes(systemCodeOf(error) ?? '')) throw error;
+    if (!isGoneInMount(error)) throw error;
     if (lstatSync(`${peer.root}/.meta`, { throwIfNoEntry: false }) !== undefined) return null;
     throw new MortarError('command-failed', `${peer.brick.spec} does not respond`);
   }

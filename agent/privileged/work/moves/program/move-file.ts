@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { fstatSync } from 'node:fs';
 import { chmod, chown, open } from 'node:fs/promises';
-import { systemCodeOf } from '../../../../../shared/lib/errors.ts';
+import { isGoneInMount, systemCodeOf } from '../../../../../shared/lib/errors.ts';
 import { minuteMs } from '../../../../../shared/lib/time.ts';
 import { mostShownPathChars } from '../../../../../shared/model/report/moves.ts';
 import { attribute, gfidIn, isLinkFile } from '../../../brick/attributes.ts';
@@ -82,7 +82,10 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
     };
     // A client can delete the file between two calls, once.
     const settle = (): Promise<boolean> => settleMove(record, work, witness);
-    if (await settle().catch((error: unknown) => (isVanished(error) ? settle() : Promise.reject(error)))) {
+    const hasMoved = await settle().catch((error: unknown) =>
+      isGoneInMount(firstError(error)) ? settle() : Promise.reject(error),
+    );
+    if (hasMoved) {
       // The old copy has a name that the record lacks.
       if (fstatSync(source.descriptor).nlink > 1) await noteMove(record, 'touched', work);
       return 'moved';
@@ -90,10 +93,6 @@ export async function moveFile(move: FileMove, work: MoveWork): Promise<'moved' 
     return migration.isTouched ? 'touched' : migration.isRefused ? 'open' : 'failed';
   });
   return result ?? 'touched';
-}
-
-function isVanished(error: unknown): boolean {
-  return ['ESTALE', 'ENOENT'].includes(systemCodeOf(firstError(error)) ?? '');
 }
 
 /** A link file inherits the default ACL of its directory, and GlusterFS sets that of the source only after the mode. */
