@@ -4,11 +4,11 @@ import { isUnderWay, type PlanRecord, stepsOf } from '../../../shared/model/plan
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { stuckSince } from './heal-progress.ts';
-import { moveOf, withMoveId } from './rules/move-rules.ts';
+import { withMoveId } from './rules/move-rules.ts';
 import type { WorkDone } from './step-rule.ts';
 import { ruleOf } from './step-rules.ts';
 
-export interface JobProgress extends WorkDone {
+export interface JobProgress extends Omit<WorkDone, 'isWaiting'> {
   readonly kind: Step['kind'];
   readonly stepIndex: number;
   /** ms since 1970. */
@@ -26,15 +26,13 @@ export function progressOf(record: PlanRecord, cluster: Cluster): JobProgress | 
     const progress = record.steps[stepIndex];
     const startedAt = progress?.firstOrderedAt ?? progress?.orderedAt ?? null;
     if (progress?.status !== 'ordered' || startedAt === null) continue;
-    const ordered = withMoveId(step, record.plan, progress);
-    const done = ruleOf(step).workDone?.(ordered, cluster, progress) ?? null;
-    if (done === null) return null;
+    const work = ruleOf(step).workDone?.(withMoveId(step, record.plan, progress), cluster, progress) ?? null;
+    if (work === null) return null;
+    const { isWaiting = false, ...done } = work;
     const elapsedMs = Math.max(0, cluster.now - startedAt);
     const { bytes } = done;
     const isEstimated = done.share === null;
     const share = done.share ?? expectedShare(record, bytes);
-    // A move has a message while it waits for files in use, or has stopped.
-    const isWaiting = ordered.kind === 'rebalance' && Boolean(moveOf(ordered, cluster)?.message);
     const isTelling =
       share !== null && share > 0 && share < 1 && !isWaiting && stuckSince(step, cluster, progress) === null;
     return {

@@ -64,6 +64,8 @@ export interface WorkDone {
   readonly pending: number | null;
   /** The finished share, from 0 to 1; null if unknown. */
   readonly share: number | null;
+  /** Whether the work stands still, so that it has no speed. */
+  readonly isWaiting?: boolean;
 }
 
 export interface StepRule<K extends StepKind> {

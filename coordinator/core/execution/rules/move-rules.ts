@@ -63,10 +63,11 @@ export const rebalanceRule: StepRule<'rebalance'> = {
   },
 
   workDone(step, cluster) {
-    const { files = 0, bytes = 0 } = moveOf(step, cluster) ?? {};
+    const { files = 0, bytes = 0, message = '' } = moveOf(step, cluster) ?? {};
     const left = emptiedBy(step, cluster)?.heldBytes ?? null;
     const share = left === null || bytes + left === 0 ? null : bytes / (bytes + left);
-    return { files, bytes, pending: null, share };
+    // A move has a message while it waits for files in use, or has stopped.
+    return { files, bytes, pending: null, share, isWaiting: message !== '' };
   },
 };
 
