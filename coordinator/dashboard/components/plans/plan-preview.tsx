@@ -109,8 +109,6 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       <Sentence text={decision.sentence} />
       <DetailTables of={guidance?.details} />
       {open.length > 0 && <ChoiceForm form={form} onChoose={choose} />}
-      <Stakes of={plan?.stakes} />
-      {plan !== null && <Risks of={plan.risks} caveats={preview.caveats} />}
       {plan === null ? (
         <Reasons of={furtherReasons(decision)} isLinked />
       ) : (
@@ -126,6 +124,8 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
       )}
       {/* If something else blocks the change, the slots do not matter. */}
       {decision.kind !== 'blocked' && <Candidates candidates={plan?.candidates ?? decision.candidates} />}
+      <Stakes of={plan?.stakes} />
+      {plan !== null && <Risks of={plan.risks} caveats={preview.caveats} />}
       {plan !== null && needsName && <FormFields form={confirmation} layout="rows" />}
       <p class="actions">
         {plan !== null && (
