@@ -263,7 +263,7 @@ const rows = {
   },
   'settle-move': {
     by: 'agent',
-    what: 'Finish or undo a move',
+    what: 'Finish or undo a move, and request the heal of its file',
     when: 'A crash has interrupted a rebalance or shrink',
     rests: '5s to 1m',
     stoppedBy: [],

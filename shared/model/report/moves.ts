@@ -32,7 +32,7 @@ export const DoubtfulFile = Type.Object({
   volumeId: VolumeId,
   move: MoveId,
   path: Type.String({ maxLength: mostShownPathChars }),
-  doubt: OneOf(['touched', 'differs', 'doubled', 'restored']),
+  doubt: OneOf(['touched', 'differs', 'doubled', 'restored', 'unhealed']),
   /** ms since 1970. */
   at: Type.Integer({ minimum: 0 }),
 });
@@ -53,6 +53,7 @@ const doubts: { readonly [D in DoubtfulFile['doubt']]: string } = {
   touched: 'a client changed it in the last moment of its move',
   differs: 'it differs after its move',
   doubled: `its copies differed after its move was interrupted, so the other one is beside it, with "${keptSuffix}" in its name`,
+  unhealed: 'it still needed a heal after its move, which can drop its capability (see getcap)',
   restored:
     'it was missing after its move was interrupted and is intact again, even if a client had deleted it',
 };
