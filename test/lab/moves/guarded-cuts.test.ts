@@ -245,11 +245,13 @@ for (const distribution of triedDistributions())
           await on(all, 'systemctl start mortar-privileged');
         }
         await untilAllUp();
-        await mortar.until(
-          'the moves to be settled',
-          async () => expect(await on(all, listOpenMoves)).toBe('') ?? true,
-          240_000,
-        );
+        await mortar
+          .until(
+            'the moves to be settled',
+            async () => expect(await on(all, listOpenMoves)).toBe('') ?? true,
+            240_000,
+          )
+          .catch(async () => expect.fail(`moves stay open:\n${await findings()}`));
 
         await expectAppends(directory, appenders);
         // A heal that is still pending would drop capabilities.
