@@ -33,7 +33,7 @@ export function topicParts({ state, cluster, ...concluded }: Current, writes: nu
     health: [...findings, ...plans, ...freshness, ...reports, state.intent, state.own.group],
     servers,
     volumes: [...servers, ...decisions, ...state.policies.values(), state.intent, state.scrubs],
-    plans: [...plans, ...work, ...pausing, ...obstacles],
+    plans: [...plans, ...work, ...(work.length > 0 ? freshness : []), ...pausing, ...obstacles],
     mesh: [...state.views.values(), ...freshness],
     configuration: [
       state.declaration,

@@ -9,7 +9,7 @@ import { riskOfMoves } from '../../../shared/model/policy/unattended-moves.ts';
 import { foreseeWaits } from '../../core/execution/foresee-waits.ts';
 import { whyPaused } from '../../core/execution/pause-plan.ts';
 import { goalMissed } from '../../core/execution/rules/move-rules.ts';
-import { unstoppedWork } from '../../core/execution/unstopped-work.ts';
+import { unstoppedWork, whyUnseen } from '../../core/execution/unstopped-work.ts';
 import type { Current } from '../../loop/current.ts';
 import { type Standing, standing, withNote } from './standing.ts';
 
@@ -26,8 +26,8 @@ const severities: Readonly<Record<PlanRecord['status'], Standing['severity']>> =
 };
 
 /**
- * A plan is `waiting` while it is held or its next step has a reason not to begin, and `pausing` until its work has stopped. A proposal with
- * an `obstacle` is `blocked`.
+ * A plan is `waiting` while it is held, lacks a server or its next step has a reason not to begin, and `pausing` until its work has
+ * stopped. A proposal with an `obstacle` is `blocked`.
  */
 export function planStanding(
   record: PlanRecord,
@@ -46,6 +46,9 @@ export function planStanding(
     return standing('waiting', 'quiet', { reason: hold });
   const at = steps.findIndex((step) => step.status !== 'done');
   const next = steps[at];
+  const unseen = whyUnseen(state, cluster, record);
+  if (status === 'running' && unseen !== null)
+    return standing('waiting', 'warning', { reason: `step ${at + 1}: ${unseen}` });
   if (status === 'running' && next?.status === 'waiting' && next.message !== null) {
     const since = steps[at - 1]?.endedAt ?? startedAt;
     return standing('waiting', 'quiet', { since, reason: `step ${at + 1}: ${next.message}` });
@@ -53,14 +56,20 @@ export function planStanding(
   const since = status === 'paused' ? null : (endedAt ?? stop?.beganAt ?? startedAt ?? plan.writtenAt);
   const missed = status === 'done' && steps.find((step) => step.message?.includes(goalMissed));
   if (missed) return standing(planWords.done, 'warning', { since, reason: missed.message });
-  return standing(planWords[status], severities[status], { since, reason: message });
+  const reason = status === 'stopping' && unseen !== null ? `${message}; ${unseen}` : message;
+  return standing(planWords[status], severities[status], { since, reason });
 }
 
 const stepSeverities = { waiting: 'quiet', done: 'good', failed: 'critical' } as const;
 
 /** A step is interrupted if its plan ended while it was in progress. Its work went on after its last report, until the stop. */
-export function stepStanding({ status, message: reason }: StepProgress, { endedAt }: PlanRecord): Standing {
+export function stepStanding(
+  { status, message: reason }: StepProgress,
+  { endedAt }: PlanRecord,
+  unseen: string | null = null,
+): Standing {
   if (status !== 'ordered') return standing(status, stepSeverities[status], { reason });
+  if (unseen !== null) return standing('waiting', 'warning', { reason: unseen });
   if (endedAt === null) return standing('in progress', 'busy', { reason });
   return standing('interrupted', 'quiet', {
     reason: reason && `last report: ${reason.replace(' so far', '').replace(/^moved/, '$& at least')}`,

@@ -11,6 +11,7 @@ import { Verdict } from '../../../shared/model/policy/decision.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import { whyNotStarted } from '../../core/decisions/approve-plan.ts';
 import { progressOf } from '../../core/execution/job-progress.ts';
+import { whyUnseen } from '../../core/execution/unstopped-work.ts';
 import type { Preview } from '../../core/plans/goal-rule.ts';
 import { proposePlan } from '../../core/plans/propose-plan.ts';
 import { currentRisks, withCurrentRisks } from '../../core/plans/risks/find-risks.ts';
@@ -135,7 +136,9 @@ export function listPlan(record: PlanRecord, seen: Seen): ListedPlan {
   const summary = summarizePlan(record, seen);
   const job = progressOf(record, seen.cluster);
   // Work that stands still has no speed.
-  const isIdle = ['paused', 'waiting'].includes(summary.standing.word);
+  const isIdle =
+    ['paused', 'waiting'].includes(summary.standing.word) ||
+    whyUnseen(seen.state, seen.cluster, record) !== null;
   return { ...summary, job: job && isIdle ? { ...job, bytesPerSecond: null, timeLeftMs: null } : job };
 }
 
@@ -200,6 +203,7 @@ export function viewPreview(
 
 /** Returns a plan with its steps and one page of its journal. */
 export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: JournalPage): PlanView {
+  const unseen = whyUnseen(state, cluster, record);
   return {
     ...listPlan(record, { state, cluster }),
     steps: stepsOf(record).flatMap((step, index) => {
@@ -212,7 +216,7 @@ export function viewPlan(record: PlanRecord, { state, cluster }: Seen, journal: 
               description: describeStep(step),
               step,
               progress,
-              standing: stepStanding(progress, record),
+              standing: stepStanding(progress, record, unseen),
             },
           ];
     }),

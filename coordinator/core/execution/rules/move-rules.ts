@@ -13,6 +13,7 @@ import { type Cluster, type Subvolume, serverNamed, volumeById } from '../../clu
 import { closedRebalanceGates } from '../../gates/rebalance-gates.ts';
 import { closedShrinkGates } from '../../gates/shrink-gates.ts';
 import { closedLayoutGates } from '../../gates/volume-gates.ts';
+import { findDead } from '../../pool/mesh/find-gone.ts';
 import { failed, ownServer, running, type StepObservation, type StepRule, unknown } from '../step-rule.ts';
 import { observeUnmarked } from './remove-brick-rules.ts';
 
@@ -75,11 +76,14 @@ export const stopMovesRule: StepRule<'stop-moves'> = {
   outcomeDone: 'finishes',
   isWholeAtAnyTime: true,
   witnesses: ownServer,
-  // A server that is offline gets the chore when it returns.
-  observe: (step, cluster) =>
-    serverNamed(cluster, step.server)?.isFresh && moveOf(step, cluster)?.status === 'running'
-      ? absent
-      : { kind: 'shown', note: null },
+  observe(step, cluster) {
+    if (serverNamed(cluster, step.server)?.isFresh !== false)
+      return moveOf(step, cluster)?.status === 'running' ? absent : { kind: 'shown', note: null };
+    // The replacement of a dead server must not wait for this plan. It gets the chore when it returns.
+    return findDead(cluster.servers, cluster.now).has(step.server)
+      ? { kind: 'shown', note: `${step.server} is down` }
+      : unknown(`${step.server} is offline, and may still be moving files`);
+  },
   whyNotYet: () => null,
 };
 

@@ -1,8 +1,10 @@
 // A step that moves files off a subvolume follows the reports of its agent. It is stopped and continued with its plan.
 import { describe, expect, test } from 'vitest';
+import { viewPlan } from '../../../../../coordinator/api/views/plan-view.ts';
 import { pausePlan, resumePlan } from '../../../../../coordinator/core/execution/pause-plan.ts';
 import type { PlanChange } from '../../../../../coordinator/core/plans/change-plan.ts';
 import { reconcile } from '../../../../../coordinator/core/reconcile.ts';
+import { viewCluster } from '../../../../../coordinator/core/view/view-cluster.ts';
 import type { PlanRecord } from '../../../../../shared/model/plan/plan.ts';
 import type { Step } from '../../../../../shared/model/plan/step.ts';
 import { defaultClusterIntent } from '../../../../../shared/model/policy/cluster-intent.ts';
@@ -24,6 +26,7 @@ import {
   type SimulatedPool,
   stateOf,
 } from '../../../../support/plans/simulated-pool.ts';
+import { meshViews, unreachable } from '../../../../support/reports/mesh-views.ts';
 import { changeMoves, movesIn } from '../../../../support/reports/moves.ts';
 import { bricks } from '../../../../support/reports/section-changes.ts';
 
@@ -162,6 +165,31 @@ test('it is not over while its server is silent', () => {
   expect([status, steps[move]?.message]).toEqual(['running', 'no recent data from gluster1']);
 });
 
+test('without its server, it is waiting and has no speed, and a pause does not claim that files move', () => {
+  const pool = moving();
+  const away = { silentMs: { gluster1: 100_000 } };
+  const shown = () => {
+    const [record, state] = [run(pool, 1, 1000, away), stateOf(pool, away)];
+    return viewPlan(record, { state, cluster: viewCluster(state, pool.now) }, { items: [], next: null });
+  };
+  const { standing, job, steps, id } = shown();
+  expect([standing, steps[move]?.standing, job]).toMatchObject([
+    { word: 'waiting', reason: 'step 3: gluster1 is offline' },
+    { word: 'waiting', reason: 'gluster1 is offline' },
+    { bytesPerSecond: null, timeLeftMs: null },
+  ]);
+  accept(pool, pausePlan(stateOf(pool), id, 'ann'));
+  expect(shown()).toMatchObject({
+    standing: { word: 'pausing', reason: 'no recent data from gluster1, where files may still be moving' },
+    job: { bytesPerSecond: null },
+  });
+  cancel(pool);
+  expect(shown().standing).toMatchObject({
+    word: 'stopping',
+    reason: 'cancelled by ann; gluster1 is offline',
+  });
+});
+
 describe('its moves are stopped', () => {
   const stop = { kind: 'stop-moves', server: 'gluster1', path: '/bricks/b1/vol1-1' };
 
@@ -194,10 +222,18 @@ describe('its moves are stopped', () => {
     expect(pool.orders.slice(move + 1)).toMatchObject([{ step: stop }]);
   });
 
-  test('when their server returns after the end of the plan', () => {
+  test('before the plan is cancelled, if only the agent of their server is offline', () => {
     const pool = moving();
     cancel(pool);
-    expect(run(pool, 10, 60_000, { silentMs: { gluster1: 100_000 } }).status).toBe('cancelled');
+    expect(run(pool, 10, 60_000, { silentMs: { gluster1: 100_000 } }).status).toBe('stopping');
+    expect([run(pool, 5).status, statuses(pool)]).toEqual(['cancelled', ['stopped']]);
+  });
+
+  test('when their dead server returns after the end of the plan', () => {
+    const pool = moving();
+    cancel(pool);
+    const views = meshViews(['gluster1', 'gluster2'], (_, to) => (to === 'gluster1' ? unreachable() : {}));
+    expect(run(pool, 3, 1000, { silentMs: { gluster1: 100_000 }, rest: { views } }).status).toBe('cancelled');
     expect([statuses(pool), obeyStops(pool)]).toMatchObject([['running'], [stop]]);
   });
 });
