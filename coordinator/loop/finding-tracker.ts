@@ -48,6 +48,7 @@ export function createFindingTracker({
   const lasting = store.loadFindings().filter(({ code }) => !partOfRestart.includes(code));
   let known: KnownFindings = new Map(lasting.map((one) => [findingId(one), one]));
   let saved = known;
+  let firstAt: number | undefined;
   let { mutes } = start;
 
   const holding = (now: number): Mute[] => mutes.filter(({ until }) => until > now);
@@ -68,7 +69,9 @@ export function createFindingTracker({
   return {
     /** Updates the known findings with all current ones. */
     follow(findings: readonly Finding[]): void {
-      known = followFindings(known, findings, clock.now());
+      const now = clock.now();
+      firstAt ??= now;
+      known = followFindings(known, findings, now, firstAt);
     },
     /** `findings` without the remedies that would not end them. */
     advise: (findings: readonly Finding[], state: State, cluster: Cluster): Finding[] =>

@@ -12,6 +12,8 @@ export interface KnownFinding {
   readonly since: number;
   /** Since when it no longer exists; null while it does. */
   readonly goneAt: number | null;
+  /** The start of the present outage, if an earlier one counts in `since`. It is not stored. */
+  readonly backAt?: number;
 }
 
 /** By `findingId`. */
@@ -26,15 +28,25 @@ const longestBriefMs = minuteMs;
 /** The age that a finding in a short grace period loses per ms of a gap. It still lasts if it exists for a tenth of the time. */
 const fadingRate = 0.1;
 
+/** A shorter gap is no return of a server or brick, but a change of the evidence. */
+const shortestReturnMs = 5_000;
+
+/** Outages without a grace period. Other such findings, such as a failed disk, also have gaps while their server is offline. */
+const outages: readonly FindingCode[] = ['server-dead', 'server-off-bus', 'network-split'];
+
 export function findingId({ code, subject }: Pick<Finding, 'code' | 'subject'>): string {
   return `${code} ${subject}`;
 }
 
-/** The known findings after `findings` were found at `now` (ms since 1970); `known` itself if nothing has changed. */
+/**
+ * The known findings after `findings` were found at `now` (ms since 1970); `known` itself if nothing has changed. What was missing at the
+ * first look of this coordinator, at `firstAt`, only lacked evidence.
+ */
 export function followFindings(
   known: KnownFindings,
   findings: readonly Finding[],
   now: number,
+  firstAt?: number,
 ): KnownFindings {
   const next = new Map<string, KnownFinding>();
   for (const { code, subject } of findings) {
@@ -43,7 +55,12 @@ export function followFindings(
     // After the clock was set back, a start in the future would keep any finding in its grace period.
     if (before === undefined || isForgotten(before, now) || before.since > now) {
       next.set(id, { code, subject, since: now, goneAt: null });
-    } else next.set(id, before.goneAt === null ? before : afterGap(before, before.goneAt, now));
+    } else if (before.goneAt === null) next.set(id, before);
+    else {
+      const isOutage = outages.includes(code) || (briefMsOf(code) > 0 && hasLasted(code, longestBriefMs));
+      const isBack = isOutage && before.goneAt !== firstAt && now - before.goneAt >= shortestReturnMs;
+      next.set(id, { ...afterGap(before, before.goneAt, now), ...(isBack && { backAt: now }) });
+    }
   }
   for (const [id, before] of known) {
     if (next.has(id) || isForgotten(before, now)) continue;

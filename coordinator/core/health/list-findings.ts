@@ -16,14 +16,16 @@ export function listFindings(
     ({ code }) => code,
   );
   const listed = findings.map((finding): ListedFinding => {
-    const since = known.get(findingId(finding))?.since ?? now;
+    const { since = now, backAt } = known.get(findingId(finding)) ?? {};
     return {
       ...damp(finding, now - since),
-      since,
+      ...(backAt === undefined || backAt > now ? { since } : { since: backAt, countsSince: since }),
       mutedUntil: mutedUntil(finding, byCode.get(finding.code)) ?? finding.expected?.until ?? null,
     };
   });
-  return sortFindings(withConsequences(listed).map((each) => withAdviceToWait(each, now - each.since)));
+  return sortFindings(
+    withConsequences(listed).map((each) => withAdviceToWait(each, now - (each.countsSince ?? each.since))),
+  );
 }
 
 /**

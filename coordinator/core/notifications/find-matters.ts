@@ -33,7 +33,10 @@ const routine: ReadonlySet<Goal['kind']> = new Set(['prepare-disk', 'set-shares'
 
 /** A finding that an outage can cause is due only after `causeMs`, and so are its consequences. */
 export function findMatters(conclusions: Conclusions, now: number, causeMs = 0): Matter[] {
-  const { findings, plans, newFilesOf = () => null } = conclusions;
+  const { plans, newFilesOf = () => null } = conclusions;
+  const findings = conclusions.findings.map((each) =>
+    each.countsSince === undefined ? each : { ...each, since: each.countsSince },
+  );
   const brief = new Set(findings.filter(({ code, since }) => !hasLasted(code, now - since)).map(findingId));
   const isLasting = (finding: FindingName): boolean => !brief.has(findingId(finding));
   const isUnsure = causeMs > 0 && isSilenceOpen(conclusions);

@@ -85,8 +85,10 @@ export type Finding = Static<typeof Finding>;
 /** A finding with its start time, mute and consequences. */
 export const ListedFinding = Type.Object({
   ...said,
-  /** When it was first seen, in ms since 1970. A finding that soon returns keeps this time. */
+  /** When it began, in ms since 1970. A finding that soon returns keeps this time, unless it is a new outage. */
   since: Type.Integer({ minimum: 0 }),
+  /** Only for an outage that soon follows another. Notifications treat both as one event, which began at this time. */
+  countsSince: Type.Optional(Type.Integer({ minimum: 0 })),
   /** End of the mute in ms since 1970. Null if it is not muted. */
   mutedUntil: Nullable(Type.Integer({ minimum: 0 })),
   /** Consequences, most severe first. They are also in the list of findings. Missing if there are none. */

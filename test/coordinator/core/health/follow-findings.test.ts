@@ -8,6 +8,7 @@ import {
 } from '../../../../coordinator/core/health/follow-findings.ts';
 import { listFindings } from '../../../../coordinator/core/health/list-findings.ts';
 import { makeFinding } from '../../../../coordinator/core/health/make-finding.ts';
+import { findMatters } from '../../../../coordinator/core/notifications/find-matters.ts';
 
 const down = makeFinding('brick-down', 'gluster1:/b', 'it is down');
 const away = makeFinding('peer-disconnected', 'gluster2', 'it is away');
@@ -49,7 +50,7 @@ test.each([
       [returnMs + 5, false],
       [2 * returnMs, true],
     ],
-    { since: 5, goneAt: null },
+    { since: 5, goneAt: null, backAt: 2 * returnMs },
   ],
   [
     'comes back late',
@@ -122,6 +123,36 @@ test.each([
   const [known] = followed(moments, makeFinding(code, 'it', 'it returns')).values();
   expect(backAt - known!.since).toBe(ageMs);
 });
+
+test.each([
+  ['server-dead', 30_000, undefined, 90_000],
+  ['peer-disconnected', 30_000, undefined, 90_000],
+  ['server-dead', 2_000, undefined, 0],
+  ['server-dead', 30_000, 60_000, 0],
+  ['disk-failed', 30_000, undefined, 0],
+] as const)(
+  '%s after a gap of %i ms, with a restart at %s, shows the start %i, and is one alert',
+  (code, gapMs, firstAt, since) => {
+    const [found, now] = [[makeFinding(code, 'gluster1', 'it is back')], 60_000 + gapMs];
+    const known = followFindings(
+      followed(
+        [
+          [0, true],
+          [60_000, false],
+        ],
+        found[0],
+      ),
+      found,
+      now,
+      firstAt,
+    );
+    const findings = listFindings(found, known, [], now);
+    expect(findings).toMatchObject([{ since, severity: 'critical' }]);
+    expect(findMatters({ findings, plans: [] } as never, now)).toMatchObject([
+      { isDue: true, news: { at: 0 } },
+    ]);
+  },
+);
 
 test('short outages of a brick add up', () => {
   const [known] = followed([
