@@ -20,6 +20,7 @@ const clientRisks: readonly RiskCode[] = ['clients-cut-off', 'clients-unknown'];
 const askedRisks: readonly RiskCode[] = [
   ...clientRisks,
   'volume-closed',
+  'volume-opened',
   'reserve-raised',
   'snapshot-deleted',
   'snapshots-expired',

@@ -38,6 +38,7 @@ import { type DeclaredSharing, declaredShares, withoutShares } from '../core/dec
 import { misspeltTags } from '../core/declared/misspelt-tags.ts';
 import { mountObstacles } from '../core/declared/mount-obstacles.ts';
 import { namesStillInUse } from '../core/declared/names-in-use.ts';
+import { newOwnHosts } from '../core/declared/new-own-hosts.ts';
 import { withOwnSettings } from '../core/declared/own-settings.ts';
 import { consentsIn, type DeclaredPreview, previewDeclared } from '../core/declared/preview-declared.ts';
 import { refusedDisks } from '../core/declared/refuse-disks.ts';
@@ -106,6 +107,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     const changes = [
       ...compareDeclarations(withOwnSettings(state, view, cluster).declared, cluster, view.volumes),
       ...[...ofPolicies.changes, ...ofShares.changes, ...shutOut.changes],
+      ...newOwnHosts(state, after, view),
     ];
     const obstacles = [
       ...undeclaredAddresses(cluster, view).filter(

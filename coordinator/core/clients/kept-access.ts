@@ -187,6 +187,17 @@ export function accessUpdates(situation: AccessSituation): WantedOption[] {
   return wanted.filter(({ option, value }) => options[option] !== value);
 }
 
+/** The entries that `accessUpdates` adds to a closed list. It takes a fraction of the time. */
+export function missingOwnHosts(situation: AccessSituation): Set<string> {
+  const { options, status } = situation.volume.volume;
+  const root = rootOf(options[allowOption]);
+  if (root.has('*') || status === 'created' || !isListKept(situation)) return new Set();
+  const refused = entriesOfMounts(situation).filter(
+    (each) => !mayMount(accessOf(options), '/', each, new Map()),
+  );
+  return entriesOfPool(situation).difference(root).union(new Set(refused));
+}
+
 /** Each activation asks this for every volume. */
 const isCurrent = memoize(
   (options: Options, pool: ReadonlySet<string>, declared: DeclaredCluster, name: string): boolean => {

@@ -24,6 +24,7 @@ export const riskCodes = [
   'clients-cut-off',
   'clients-unknown',
   'volume-closed',
+  'volume-opened',
   'ports-unproved',
   'mounts-ended',
   'disk-formatted',

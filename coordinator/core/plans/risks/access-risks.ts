@@ -30,7 +30,7 @@ interface AccessChange {
 
 export function accessRisks(steps: readonly Step[], cluster: Cluster, state: State): Risk[] {
   return changesBy(steps, cluster, state).flatMap((change) => [
-    ...riskOf('volume-closed', warnOfClosing({ state, cluster, volume: change.volume }, steps)),
+    ...risksOfOpenness({ state, cluster, volume: change.volume }, steps),
     ...change.lost.flatMap((client) => riskOf('clients-cut-off', describeLoss(change.volume, client))),
     ...riskOf('clients-unknown', warnOfUnknownClients(change)),
     ...riskOf('clients-unknown', warnOfUnknownDirectories(change, cluster)),
@@ -115,14 +115,22 @@ function describeLoss({ volume }: ClusterVolume, client: LostClient): string {
     : `${who} is connected, and is cut off if it has mounted ${what}: check its mounts first`;
 }
 
-function warnOfClosing(before: AccessSituation, steps: readonly Step[]): string | null {
+function risksOfOpenness(before: AccessSituation, steps: readonly Step[]): Risk[] {
   const { volume } = before.volume;
   const after = withOptions(
     before,
     optionsSetBy(steps.filter((step) => setsAccess(step) && step.volumeId === volume.id)),
   );
-  if (!isOpen(volume) || isOpen(after.volume.volume)) return null;
-  return `${volume.name} is open to all hosts now. Afterwards, ${describeHosts(otherHostsOf(after))} may mount all of it. Any other client is refused, such as one that is switched off now; to admit it: mortar volume allow ${volume.name} ADDRESS`;
+  if (isOpen(volume) === isOpen(after.volume.volume)) return [];
+  if (!isOpen(volume))
+    return riskOf(
+      'volume-opened',
+      `any host that reaches the servers can then mount ${volume.name}, and read, change and delete all its files`,
+    );
+  return riskOf(
+    'volume-closed',
+    `${volume.name} is open to all hosts now. Afterwards, ${describeHosts(otherHostsOf(after))} may mount all of it. Any other client is refused, such as one that is switched off now; to admit it: mortar volume allow ${volume.name} ADDRESS`,
+  );
 }
 
 function warnOfUnknownClients({ volume, stages }: AccessChange): string | null {

@@ -5,6 +5,7 @@ import { otherHostsOf } from '../../../../coordinator/core/clients/describe-acce
 import { accessUpdates, withOptions } from '../../../../coordinator/core/clients/kept-access.ts';
 import { seenClients } from '../../../../coordinator/core/clients/seen-clients.ts';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
+import { newOwnHosts } from '../../../../coordinator/core/declared/new-own-hosts.ts';
 import { previewShare } from '../../../../coordinator/core/declared/preview-share.ts';
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
@@ -79,6 +80,30 @@ describe('a list that Mortar keeps', () => {
     world.settle();
     expect(world.pool.cluster.volumes.films!.options).toEqual(closed('10.0.6.7'));
     expect(world.warnings()).toEqual([]);
+  });
+
+  test('gains the addresses of declared servers, as the preview of the declaration says', () => {
+    const world = createWorld(closed('10.0.6.7'));
+    const previewed = () => {
+      const state = world.state();
+      const after = { ...state, declaration: { cluster: declaredFilms(), changedAt: 0 } };
+      return newOwnHosts(state, after, viewCluster(state, world.pool.now)).map(({ sentence }) => sentence);
+    };
+    expect(previewed()).toEqual(
+      [1, 2, 3].map((n) => `gluster${n} is added to auth.allow of films as 10.0.0.${n}`),
+    );
+    world.rest.declaration = { cluster: declaredFilms(), changedAt: 0 };
+    world.settle();
+    expect([world.list(), previewed()]).toEqual([expect.stringContaining('10.0.0.1,10.0.0.2,10.0.0.3'), []]);
+  });
+
+  test('is opened only with a named risk, by either command', () => {
+    const world = createWorld(closed());
+    const byOption = world.preview({ kind: 'change-options', volume, options: { 'auth.allow': '*' } });
+    for (const { plan } of [byOption, world.ask('add', '*')])
+      expect(plan?.risks).toMatchObject([
+        { code: 'volume-opened', sentence: expect.stringContaining('any host') },
+      ]);
   });
 
   test('loses a retired server that is still declared', () => {
