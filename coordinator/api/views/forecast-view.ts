@@ -1,6 +1,8 @@
 // Forecasts and usage history of a volume as the API returns them, PURE.
 
 import { type Static, Type } from 'typebox';
+import { formatBytes } from '../../../shared/lib/bytes.ts';
+import { formatDuration } from '../../../shared/lib/duration.ts';
 import { VolumeName } from '../../../shared/model/names.ts';
 import { Nullable } from '../../../shared/model/schema.ts';
 import { type Share, ShareName } from '../../../shared/model/share/share.ts';
@@ -18,6 +20,7 @@ import { leastHistoryMsOf } from '../../core/growth/volume-trends.ts';
 import { policyOf } from '../../core/plans/policy-of.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
+import { isFull } from './volume-standing.ts';
 import { newestPerStep } from './whole-history.ts';
 
 /** By the faster of two robust rates, by their mean, and by the slower one. Null means more than two years. */
@@ -38,6 +41,8 @@ const forecastOfSpace = {
   bytesPerDay: Nullable(Type.Number()),
   /** Whether it will be full within the lead time of the policy. */
   isDue: Type.Boolean(),
+  /** Set while the volume counts as full. `fullAt` is then when its last free bytes are used. */
+  isFull: Type.Optional(Type.Boolean()),
   sentence: Type.String(),
 };
 /** `index` counts from 0 in Gluster's order. */
@@ -147,12 +152,12 @@ export function forecastDirectory(
   return history === undefined ? null : forecastFull(history, { sizeBytes: quota.limit, minimumHistoryMs });
 }
 
-/** Returns the lead time, null if the policy ignores forecasts, and the least history. */
+/** Returns the lead time, null if the policy ignores forecasts, and the least history. No history says anything about a stopped volume. */
 function limitsFor({ state }: Current, volume: ClusterVolume) {
   const policy = policyOf(state, volume.volume.name);
   return {
     leadTimeMs: leadTimeOf({ state, volume, policy }),
-    minimumHistoryMs: leastHistoryMsOf(policy),
+    minimumHistoryMs: volume.volume.status === 'started' ? leastHistoryMsOf(policy) : Infinity,
   };
 }
 
@@ -161,8 +166,11 @@ function viewSpaces(current: Current, cluster: ClusterVolume): Omit<ForecastView
   const { volume, quota } = cluster;
   const { leadTimeMs } = limitsFor(current, cluster);
   const forecasts = forecastsOf(current, cluster);
-  const viewOne = (space: Space, history: History | undefined, forecast: Forecast | null) =>
-    viewSpace(space, history, forecast, leadTimeMs, now);
+  const hasNoRoom = isFull(current, cluster);
+  const viewOne = (space: Space, history: History | undefined, forecast: Forecast | null) => ({
+    ...viewSpace(space, history, forecast, leadTimeMs, now),
+    ...(hasNoRoom && { isFull: true, sentence: describeFull(forecast, now) }),
+  });
   const historyOf = (subvolume: Subvolume) => state.histories.get(subvolumeKey(volume.id, subvolume));
   const subvolumes = [...forecasts.subvolumes].map(([subvolume, forecast]) => ({
     index: subvolume.index,
@@ -178,18 +186,26 @@ function viewSpaces(current: Current, cluster: ClusterVolume): Omit<ForecastView
     volume: volume.name,
     asOf: now,
     leadTimeMs,
-    outOfSpace: { ...outOfSpace, sentence: `${nameFirst(forecasts)}${outOfSpace.sentence}` },
+    outOfSpace: { ...outOfSpace, sentence: `${hasNoRoom ? '' : nameFirst(forecasts)}${outOfSpace.sentence}` },
     whole: viewOne(space, longest, forecasts.whole),
     subvolumes: subvolumes.sort((a, b) => fullAt(a) - fullAt(b) || a.index - b.index),
     quota:
       quota.kind === 'set'
-        ? viewOne(
+        ? viewSpace(
             { sizeBytes: quota.limitBytes, freeBytes: quota.freeBytes },
             state.histories.get(quotaKey(volume.id)),
             forecasts.quota,
+            leadTimeMs,
+            now,
           )
         : null,
   };
+}
+
+function describeFull(forecast: Forecast | null, now: number): string {
+  if (forecast === null || forecast.fullAt.likely <= now) return 'full now';
+  const rate = formatBytes(Math.round(forecast.bytesPerDay));
+  return `full now; at ${rate} a day, the remaining space lasts ${formatDuration(forecast.fullAt.likely - now)}`;
 }
 
 /** The start of a sentence about the part that is full before the whole volume; empty if there is none. */
@@ -205,6 +221,10 @@ export function outOfSpaceAt(current: Current, cluster: ClusterVolume): FullAt |
 }
 
 function forecastsOf({ state, now }: Current, volume: ClusterVolume): VolumeForecast {
+  if (volume.volume.status !== 'started') {
+    const subvolumes = new Map(volume.subvolumes.map((each) => [each, null]));
+    return { whole: null, subvolumes, quota: null, first: null, appends: null };
+  }
   return forecastVolume({ state, volume, policy: policyOf(state, volume.volume.name) }, now);
 }
 

@@ -31,12 +31,12 @@ function renderForecast(forecast: ForecastView, width: number | null): string {
       ...(quota == null ? [] : [{ ...quota, name: 'quota' }]),
       ...shares.map((share) => ({ ...share, name: `share ${share.name}` })),
       ...directories.map((directory) => ({ ...directory, name: `quota ${directory.path}` })),
-    ].map(({ name, freeBytes, bytesPerDay, fullAt, historyMs, sentence }) => [
+    ].map(({ name, freeBytes, bytesPerDay, fullAt, isFull, historyMs, sentence }) => [
       name,
       size(freeBytes),
       bytesPerDay === null ? '-' : size(Math.round(bytesPerDay)),
-      fullAt === null ? '-' : until(fullAt.likely),
-      fullAt === null
+      isFull ? 'full now' : fullAt === null ? '-' : until(fullAt.likely),
+      isFull || fullAt === null
         ? '-'
         : `${until(fullAt.early)} – ${fullAt.late === null ? 'never' : until(fullAt.late)}`,
       historyMs === null || historyMs === 0 ? 'none' : formatDuration(historyMs),

@@ -5,7 +5,13 @@ import type { Sample } from '../../../coordinator/core/forecast/sample.ts';
 import { present } from '../../../shared/lib/assert.ts';
 import { dayMs, hourMs } from '../../../shared/lib/time.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
-import { autoPolicy, buildState, GiB, morning } from '../../support/clusters/cluster-builder.ts';
+import {
+  alikeServers,
+  autoPolicy,
+  buildState,
+  GiB,
+  morning,
+} from '../../support/clusters/cluster-builder.ts';
 import { historyOf } from '../../support/clusters/history-of.ts';
 import { expandedState, keyOfSubvolume } from '../../support/plans/expanded-volume.ts';
 import { fillingCluster } from '../../support/plans/plan-in-flight.ts';
@@ -157,4 +163,23 @@ test('the forecast has a time as soon as a finding says when appends fail', asyn
   const [, time] = /will fail in about (.+?) at/.exec(items[0].sentence) ?? [];
   const { outOfSpace } = (await api.inject('/v1/volumes/vol1/forecast')).json();
   expect(outOfSpace.sentence).toContain(`subvolume 1 is full in ${time}`);
+});
+
+test.each([
+  ['started', 2, /^full now; at 1 GiB a day, the remaining space lasts [12]d/],
+  ['stopped', 45, /^no forecast/],
+] as const)('a %s volume with %i GiB free has one answer', async (status, freePercent, sentence) => {
+  const volumes = { vol1: { ...present(fillingCluster.volumes.vol1, 'vol1'), status } };
+  const histories = new Map([
+    [keyOfSubvolume(1), historyOf(samplesOf(20, (age) => 100 - freePercent - age))],
+  ]);
+  const servers = alikeServers(2, { b1: { freePercent } });
+  const { served, url } = await serveOnPort(buildState({ servers, volumes }, { rest: { histories } }));
+  onTestFinished(() => served.api.close());
+  expect((await served.api.inject('/v1/volumes/vol1/forecast')).json().outOfSpace.sentence).toMatch(sentence);
+  for (const line of ['top', 'volume forecast vol1']) {
+    const { stdout } = await runMortar(line.split(' '), { url });
+    expect(stdout).toContain(status === 'started' ? 'full now' : 'no forecast');
+    expect(stdout).not.toContain('full in');
+  }
 });
