@@ -18,6 +18,8 @@ declare module 'fastify' {
     isQuestion: boolean;
     /** Set by handlers that change settings, for the audit log. */
     changes: readonly string[] | null;
+    /** For the audit log: what has failed although the request was accepted. */
+    failure: string | null;
     /** Whether the caller still has access. A token may expire or be revoked during a long response. */
     isStillAllowed: () => boolean;
   }
@@ -37,6 +39,7 @@ export function guardAccess(api: Api, { recognise, audit, log, now }: AccessEdge
   api.decorateRequest('caller', '');
   api.decorateRequest('isQuestion', false);
   api.decorateRequest('changes', null);
+  api.decorateRequest('failure', null);
   api.decorateRequest('isStillAllowed', function isStillAllowed(this: FastifyRequest) {
     const { neededRole = 'admin' } = this.routeOptions.config;
     const caller = recognise(this);
@@ -58,7 +61,7 @@ export function guardAccess(api: Api, { recognise, audit, log, now }: AccessEdge
     if (typeof caller === 'string' || caller.isAnonymous === true || !isToBeKept(request, reply))
       return done();
     const { name: who, role, address } = caller;
-    const problem = reply.statusCode < 400 ? null : problemIn(payload);
+    const problem = reply.statusCode < 400 ? request.failure : problemIn(payload);
     const operation = request.routeOptions.schema?.operationId ?? null;
     const [path, status] = [requestPath(request), reply.statusCode];
     const changes = request.changes && [...request.changes];

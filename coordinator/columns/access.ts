@@ -29,10 +29,11 @@ export type AuditEntry = AuditView['items'][number];
 export const auditFields: readonly Field<AuditEntry>[] = [
   { title: 'WHEN', kind: 'time', value: ({ at }) => at },
   { title: 'CALLER', names: 'item', value: ({ who }) => who },
-  { title: 'FROM', value: ({ address }) => address ?? 'this host' },
+  { title: 'FROM', value: ({ address }) => address ?? 'coordinator host' },
   { title: 'REQUEST', isText: true, value: ({ method, path }) => `${method} ${path}` },
   { title: 'STATUS', kind: 'code', value: ({ status }) => status },
   { title: 'ERROR', isText: true, value: ({ problem }) => problem },
   { title: 'CHANGES', isText: true, isWide: true, value: ({ changes }) => changes?.join(', ') ?? null },
+  { ...stateField(['done', 'refused', 'failed']), title: 'RESULT' },
   { title: 'ROLE', words: accessRoles, isOptional: true, value: ({ role }) => role },
 ];

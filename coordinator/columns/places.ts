@@ -43,9 +43,10 @@ export const diskFields: readonly Field<DiskView>[] = [
   { title: 'NOTE', isText: true, value: noteOn },
 ];
 
-export function noteOn({ isFresh, use, sentence, smart }: DiskView): string | null {
+export function noteOn({ isFresh, use, isPending, sentence, smart }: DiskView): string | null {
   const notes = [
     !isFresh && 'the server is offline',
+    isPending && 'declared, waits to be formatted',
     (use === 'other' || use === 'unknown') && sentence,
     smart?.detail,
   ];
@@ -66,7 +67,7 @@ export const slotFields: readonly Field<SlotView>[] = [
   { title: 'TAGS', names: 'item', canShrink: true, value: ({ tags }) => tags.join(', ') || null },
   {
     title: 'STATE',
-    words: ['ok', 'stale'],
+    words: ['ok', 'stale', 'full'],
     isText: true,
     standing: ({ standing }) => standing,
     value: ({ standing }) => standing.reason ?? standing.word,

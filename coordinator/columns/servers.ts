@@ -45,7 +45,7 @@ export const serverFields: readonly Field<ServerSummary>[] = [
     canDrop: true,
     value: ({ role, glusterVersion }) => (role === 'client' ? null : (glusterVersion ?? '?')),
   },
-  ofServer('PEERS', ({ isFresh, peers }) => (isFresh ? [peers?.connected, peers?.total] : unknown)),
+  ofServer('PEERS', ({ peers }) => [peers?.connected, peers?.total]),
   ofServer('BRICKS UP', ({ isFresh, bricks }) => (isFresh && bricks ? partsOf(bricks) : unknown)),
   {
     ...ofServer('SLOTS OK', ({ isFresh, slots }) => (isFresh ? [slots?.usable, slots?.total] : unknown)),

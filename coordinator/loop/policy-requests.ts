@@ -1,5 +1,6 @@
 // Handles API requests that change a policy, or freeze the cluster. Each change is saved before it is acknowledged.
 
+import { isSameJson } from '../../shared/lib/same-json.ts';
 import type { VolumeName } from '../../shared/model/names.ts';
 import type { ClusterIntent, ClusterRequest } from '../../shared/model/policy/cluster-intent.ts';
 import type { Policy } from '../../shared/model/policy/policy.ts';
@@ -27,15 +28,19 @@ export function createPolicyRequests({ live, clock, commit }: RequestEdges) {
         ...(maintenance === undefined ? {} : { maintenance }),
         ...(retired && { retired }),
       };
-      const message = `${describeChange(before, intent)} by ${who}`;
-      commit({ intent, journal: [{ at: now, plan: null, event: 'cluster-set', message }] });
+      const journal = describeChanges(before, intent).map(
+        (change) => ({ at: now, plan: null, event: 'cluster-set', message: `${change} by ${who}` }) as const,
+      );
+      commit({ intent, journal });
       return intent;
     },
   };
 }
 
-function describeChange(before: ClusterIntent, after: ClusterIntent): string {
+function describeChanges(before: ClusterIntent, after: ClusterIntent): string[] {
+  const changes = isSameJson(before.defaults, after.defaults) ? [] : ['the cluster’s default policy was set'];
   if (before.isFrozen !== after.isFrozen)
-    return after.isFrozen ? 'the cluster was frozen' : 'the cluster was thawed';
-  return 'the cluster’s default policy was set';
+    changes.push(`the cluster was ${after.isFrozen ? 'frozen' : 'thawed'}`);
+  else if (before.freezeReason !== after.freezeReason) changes.push('the reason for the freeze was changed');
+  return changes;
 }

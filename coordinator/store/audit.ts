@@ -26,7 +26,7 @@ export const AuditEntry = Type.Object({
   path: Type.String(),
   /** The HTTP status of the response. */
   status: Type.Integer(),
-  /** Why it was refused; null if it was not. */
+  /** Why it was refused, or what has failed; otherwise null. */
   problem: Nullable(Type.String()),
   /** What was changed, such as `mode: plan → auto`; at most 50 texts. Null if the request changes no settings. */
   changes: Nullable(Type.Array(Type.String())),

@@ -10,7 +10,7 @@ import { addressesLike } from '../group/tell-addresses.ts';
 import { readLog } from '../read-log.ts';
 import { type Access, type Api, askerOf, callerOf, routesOf } from '../typed-instance.ts';
 import { requireVersion, versionHeaders } from '../versions.ts';
-import { AuditView } from '../views/audit-view.ts';
+import { AuditView, viewAuditEntry } from '../views/audit-view.ts';
 import { CallerView } from '../views/caller-view.ts';
 import { pageQuery, writeCursor } from '../views/page.ts';
 import {
@@ -111,7 +111,7 @@ export function addAccessRoutes(api: Api, _: Coordination, { tokens, audit, now,
           (position) => audit.page({ ...query, ...position }),
           journalPage(query),
         );
-        return { items, next: next === null ? null : writeCursor(String(next)) };
+        return { items: items.map(viewAuditEntry), next: next === null ? null : writeCursor(String(next)) };
       },
     }),
   ];

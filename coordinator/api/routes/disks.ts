@@ -63,7 +63,11 @@ export function addDiskRoutes(api: Api, coordination: Coordination) {
           query,
         );
         const unknownServers = servers.filter(areDisksUnknown).map(({ name }) => name);
-        return { items: items.map((item) => viewDisk(item, current.cluster)), next, unknownServers };
+        return {
+          items: items.map((item) => viewDisk(item, current.cluster, current.state)),
+          next,
+          unknownServers,
+        };
       },
     }),
 

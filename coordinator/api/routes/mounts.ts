@@ -26,9 +26,9 @@ export function addMountRoutes(api: Api, coordination: Coordination) {
       handler(request) {
         const { query } = request;
         const current = coordination.current();
-        const wanted = current.cluster.servers
-          .flatMap(viewMounts)
-          .filter(({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server));
+        const wanted = viewMounts(current).filter(
+          ({ volume, machine }) => passes(volume, query.volume) && passes(machine, query.server),
+        );
         return paginate(foundBy(request, current, wanted), ({ machine, at }) => nameKey(machine, at), query);
       },
     }),

@@ -122,6 +122,8 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination,
       async handler(request) {
         const items = await notifications.test(request.body.name ?? null);
         request.changes = items.map(({ name }) => `tested: ${name}`);
+        request.failure =
+          items.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : [])).join('; ') || null;
         return { items };
       },
     }),

@@ -16,6 +16,7 @@ import { isInPool } from '../../core/goals/plan-pool.ts';
 import { sumOfHistories } from '../../core/growth/volume-history.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
+import { isUsable } from './slot-view.ts';
 
 /** A chart shows no more points. */
 export const capacityPoints = 180;
@@ -104,11 +105,11 @@ function emptySlotsOf({ slots, servers }: Cluster): CapacityView['emptySlots'] {
   // Before there is a pool, all servers may form it.
   const pool = new Set(servers.filter(isInPool).map(({ name }) => name));
   const empty = slots.filter(
-    ({ server, slot, bricks, filesystem }) =>
-      slot.problem === null &&
-      bricks.length === 0 &&
-      filesystem !== null &&
-      (pool.size === 0 || pool.has(server)),
+    (slot) =>
+      slot.bricks.length === 0 &&
+      slot.filesystem !== null &&
+      (pool.size === 0 || pool.has(slot.server)) &&
+      isUsable(slot),
   );
   return { total: empty.length, freeBytes: spaceUnder(empty)?.freeBytes ?? 0 };
 }

@@ -8,6 +8,8 @@ import { Smart } from '../../../shared/model/report/smart.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
 import type { Cluster, ClusterServer } from '../../core/cluster/cluster.ts';
 import { disksOf, isStacked, mountsOn, slotsOn, volumesOn } from '../../core/cluster/disks/server-disks.ts';
+import type { State } from '../../core/cluster/state.ts';
+import { fitting } from '../../core/declared/refuse-disks.ts';
 import { DeclarationPreviewView } from './declaration-view.ts';
 import { ifFresh, Standing, standing } from './standing.ts';
 
@@ -24,6 +26,8 @@ export const DiskView = Type.Object({
       'The first that applies. system: it has the root filesystem. other: it is not blank, as `sentence` says',
   }),
   sentence,
+  /** Set for a blank disk that is declared as a slot, until its server has applied that. */
+  isPending: Type.Optional(Type.Boolean()),
   /** These three include what is on logical volumes and arrays of the disk. */
   mountPoints: Type.Array(AbsolutePath),
   slots: Type.Array(AbsolutePath),
@@ -67,10 +71,16 @@ export function areDisksUnknown({ state }: ClusterServer): boolean {
   return seen(state.report.sections.inventory) === null;
 }
 
-export function viewDisk({ server, disk }: ServerDisk, cluster: Cluster): DiskView {
+export function viewDisk({ server, disk }: ServerDisk, cluster: Cluster, { declaration }: State): DiskView {
+  const slots = slotsOn(server, disk, cluster).map(({ slot }) => slot.path);
+  const declared = declaration?.cluster.servers.find(({ name }) => name === server.name)?.disks;
+  const pending =
+    slots.length === 0 && disk.isBlank
+      ? declared?.find((each) => fitting(each, [disk]).length > 0)
+      : undefined;
   const content = {
     mountPoints: mountsOn(server, disk),
-    slots: slotsOn(server, disk, cluster).map(({ slot }) => slot.path),
+    slots: pending ? [pending.mount] : slots,
     volumes: volumesOn(server, disk),
   };
   return {
@@ -81,6 +91,7 @@ export function viewDisk({ server, disk }: ServerDisk, cluster: Cluster): DiskVi
     sizeBytes: disk.sizeBytes,
     use: useOf(disk, content),
     sentence: disk.sentence,
+    ...(pending && { isPending: true }),
     ...content,
     smart: disk.smart ?? null,
     standing: disk.smart

@@ -7,20 +7,22 @@ import { type Finding, ListedFinding } from '../../../shared/model/findings/find
 import { causesAmong, fewOfEachCode } from '../../../shared/model/findings/root-causes.ts';
 import { type Severity, severities } from '../../../shared/model/findings/severity.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
-import { bricksOf, type Cluster } from '../../core/cluster/cluster.ts';
+import { bricksOf, type Cluster, type ClusterVolume } from '../../core/cluster/cluster.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import type { Role } from '../../core/cluster/role.ts';
 import { hadTimeToReport, whyVolumesUnknown } from '../../core/cluster/unknown-volumes.ts';
 import { listed } from '../../core/cluster/wording.ts';
 import { awaitedHosts } from '../../core/health/awaited-servers.ts';
 import { healthOf } from '../../core/health/health-of.ts';
+import { conditionOf } from '../../core/health/volume-condition.ts';
 import { poolWith } from '../../core/pool/pool.ts';
 import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { GroupView, viewGroup } from './group-view.ts';
 import { MaintenanceView, viewMaintenance } from './maintenance-view.ts';
 import { Count, keyOfParts } from './page.ts';
-import { Standing, standing, withFindings, withNote } from './standing.ts';
+import { isUsable } from './slot-view.ts';
+import { ifFresh, Standing, standing, withFindings, withNote } from './standing.ts';
 
 /** The response has only this many findings. `/v1/findings` returns all of them. */
 const shownFindings = 50;
@@ -100,7 +102,7 @@ export function viewHealth(current: Current): HealthView {
 const statusWords = { ok: 'Healthy', warning: 'Warning', critical: 'Critical' } as const;
 
 function clusterStanding(
-  { state, findings }: Current,
+  { state, cluster, findings }: Current,
   status: HealthView['status'],
   counts: HealthView['counts'],
 ): Standing {
@@ -112,10 +114,17 @@ function clusterStanding(
   const unexpected = findings.filter(({ expected }) => expected === undefined);
   const planned = maintenance === undefined ? base : withNote(base, 'maintenance', 'busy');
   const expected = findings.length - unexpected.length;
-  return withFindings(
+  const found = withFindings(
     expected === 0 ? planned : withNote(planned, `${expected} expected`, 'busy'),
     unexpected,
   );
+  if (found.severity !== 'good') return found;
+  // Findings follow later than the states of servers and volumes.
+  const isUnwell = (volume: ClusterVolume) => (conditionOf(volume)?.kind ?? 'healthy') !== 'healthy';
+  const unwell = cluster.volumes.filter(isUnwell).length;
+  const noted =
+    unwell === 0 ? found : withNote(found, `${counted(unwell, 'volume')} not fully online`, 'quiet');
+  return ifFresh(counts.servers.fresh === counts.servers.total, noted);
 }
 
 /** Without its cache, the coordinator knows them only as peers of others. The absence of a server in maintenance is no surprise. */
@@ -198,7 +207,7 @@ function countAll({ state, cluster, findings }: Current, open: readonly Finding[
     volumes: cluster.volumes.length,
     slots: {
       total: cluster.slots.length,
-      usable: cluster.slots.filter(({ slot }) => slot.problem === null).length,
+      usable: cluster.slots.filter(isUsable).length,
     },
     bricks: { total: bricks.length, ...countStates(bricks) },
     plans: {

@@ -5,11 +5,12 @@ import { Consequence } from '../../../shared/model/findings/finding.ts';
 import { Maintenance, maintenancePhases } from '../../../shared/model/maintenance.ts';
 import { ServerName } from '../../../shared/model/names.ts';
 import { OneOf } from '../../../shared/model/schema.ts';
-import { type Cluster, serverNamed } from '../../core/cluster/cluster.ts';
+import { type Cluster, type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
 import type { State } from '../../core/cluster/state.ts';
 import { type Progress, progressOf } from '../../core/maintenance/follow-maintenance.ts';
 import { foreseeOutage, foreseeWarnings } from '../../core/maintenance/foresee-outage.ts';
 import type { Current } from '../../loop/current.ts';
+import { lastSeenAt } from './server-view.ts';
 
 const { startedAt, endsAt, reason, by, next, total } = Maintenance.properties;
 const sentences = Type.Array(Type.String());
@@ -62,16 +63,15 @@ export function viewMaintenance({ state, cluster, findings }: Current): Maintena
   const progress = progressOf(state, cluster, maintenance);
   const isUp = progress.phase === 'waiting' || progress.phase === 'ready';
   const found = serverNamed(cluster, server);
-  const isOnline = found?.isFresh === true;
   return {
     server,
     phase: progress.phase,
-    sentence: describe(maintenance, progress, isOnline),
+    sentence: describe(maintenance, progress, found),
     reasons: [...progress.reasons],
     effects: isUp ? viewOutage(state, cluster, server).effects : [],
     warnings: isUp && found !== undefined ? foreseeWarnings(state, cluster, found) : [],
     wasOffline: maintenance.leftAt !== null,
-    isOnline,
+    isOnline: found?.isFresh === true,
     startedAt,
     endsAt,
     reason,
@@ -100,7 +100,7 @@ export function viewOutage(state: State, cluster: Cluster, name: ServerName): Ou
 function describe(
   { server, leftAt, startedAt }: Maintenance,
   { phase, reasons }: Progress,
-  isOnline: boolean,
+  found: ClusterServer | undefined,
 ): string {
   switch (phase) {
     case 'waiting':
@@ -108,9 +108,9 @@ function describe(
     case 'ready':
       return `${server} can go offline now`;
     case 'offline':
-      return `${server} has been offline since ${atTime(leftAt ?? startedAt)}`;
+      return `${server} has been offline since ${atTime(found ? lastSeenAt(found) : (leftAt ?? startedAt))}`;
     case 'returning':
-      if (!isOnline) return `${server} is not ready yet: ${reasons[0]}`;
+      if (!found?.isFresh) return `${server} is not ready yet: ${reasons[0]}`;
       // It may be about to shut down.
       if (leftAt === null && reasons.length === 0)
         return `the work on ${server} is done; the maintenance ends if it stays healthy for two minutes`;

@@ -8,7 +8,8 @@ import { GlusterMount, type UnmountedLine } from '../../../shared/model/report/g
 import { mountAnswers, mountStates } from '../../../shared/model/report/mount-words.ts';
 import { seen } from '../../../shared/model/report/section.ts';
 import { Nullable, OneOf } from '../../../shared/model/schema.ts';
-import type { ClusterServer } from '../../core/cluster/cluster.ts';
+import { type ClusterServer, serverNamed } from '../../core/cluster/cluster.ts';
+import type { Current } from '../../loop/current.ts';
 import { ifFresh, Standing, standing } from './standing.ts';
 
 const { mended } = GlusterMount.properties;
@@ -35,8 +36,27 @@ export const MountView = Type.Object({
 });
 export type MountView = Static<typeof MountView>;
 
-/** Returns the mounts of one host, sorted by mount point. */
-export function viewMounts({ name, isFresh, state }: ClusterServer): MountView[] {
+/** Returns the mounts of all hosts, including the declared ones that no agent reports yet. */
+export function viewMounts({ state, cluster }: Pick<Current, 'state' | 'cluster'>): MountView[] {
+  const reported = cluster.servers.flatMap(mountsOf);
+  const known = new Set(reported.map(({ machine, at }) => `${machine} ${at}`));
+  const missing = (state.declaration?.cluster.mounts ?? []).flatMap(({ volume, at, on }) =>
+    on
+      .filter((machine) => !known.has(`${machine} ${at}`))
+      .map((machine): MountView => {
+        const host = serverNamed(cluster, machine);
+        const reason = host ? `${machine} has not reported it yet` : `no agent has reported from ${machine}`;
+        return {
+          ...{ machine, at, volume, state: 'waiting', reason, isFresh: host?.isFresh === true },
+          ...{ answer: null, since: null, source: null, isReadOnly: null, mended: null },
+          standing: standing('waiting', 'warning', { reason }),
+        };
+      }),
+  );
+  return [...reported, ...missing];
+}
+
+function mountsOf({ name, isFresh, state }: ClusterServer): MountView[] {
   const { sections } = state.report;
   const mounted = new Map<string, GlusterMount>(
     (seen(sections.mounts) ?? []).map((mount) => [mount.mountPoint, mount]),

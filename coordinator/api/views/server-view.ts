@@ -16,10 +16,11 @@ import { roles } from '../../core/cluster/role.ts';
 import { spaceOn } from '../../core/cluster/space/server-space.ts';
 import { isInPool } from '../../core/goals/plan-pool.ts';
 import { noTrouble, serverIn, type Trouble } from '../../core/health/trouble-by-server.ts';
+import { runningPlans } from '../../core/plans/stored-plans.ts';
 import type { Current } from '../../loop/current.ts';
 import { countStates } from './brick-view.ts';
 import { Amount, Count } from './page.ts';
-import { SlotView, viewSlots } from './slot-view.ts';
+import { isUsable, SlotView, viewSlots } from './slot-view.ts';
 import { Standing, standing, withFindings, withNote } from './standing.ts';
 import { ThinPoolView, viewThinPools } from './thin-pool-view.ts';
 
@@ -64,7 +65,7 @@ const summary = {
   epoch: Nullable(Count),
   glusterVersion: Nullable(Type.String()),
   opVersion: Nullable(Type.Integer()),
-  /** Other members of the pool, as this server sees them. */
+  /** Other members of the pool, as this server sees them. Null while it is offline. */
   peers: Nullable(Type.Object({ total: Count, connected: Count })),
   slots: Nullable(Type.Object({ total: Count, usable: Count })),
   bricks: Nullable(BrickCounts),
@@ -106,6 +107,7 @@ export function summarizeServer(
   const reportAgeMs = Math.max(0, now - reportAt);
   const beatAgeMs = beatAt === null ? null : Math.max(0, now - beatAt);
   const slots = seen(report.sections.slots);
+  const peers = isFresh ? gluster?.peers : undefined;
   const thinPools = viewThinPools(server);
   return {
     name,
@@ -121,11 +123,8 @@ export function summarizeServer(
     epoch: report.epoch,
     glusterVersion: gluster?.version ?? null,
     opVersion: gluster?.opVersion ?? null,
-    peers: gluster && {
-      total: gluster.peers.length,
-      connected: gluster.peers.filter((peer) => peer.isConnected).length,
-    },
-    slots: slots && { total: slots.length, usable: slots.filter((slot) => slot.problem === null).length },
+    peers: peers ? { total: peers.length, connected: peers.filter((peer) => peer.isConnected).length } : null,
+    slots: slots && { total: slots.length, usable: slotsOfServer(cluster, name).filter(isUsable).length },
     // Old data about bricks does not show their current state.
     bricks:
       report.sections.bricks.kind === 'failed'
@@ -146,13 +145,12 @@ const hasPool = memoize(({ servers }: Current['cluster']) => servers.some(isInPo
 
 export function serverStanding(server: ClusterServer, { state, cluster, findings }: Current): Standing {
   const { name, role, isFresh } = server;
-  const { reportAt, beatAt } = server.state;
   const word = isFresh ? 'online' : 'offline';
   const own = findingsByServer(findings).get(name) ?? [];
   const { maintenance } = state.intent;
   if (maintenance?.server === name) {
     const planned = standing(word, 'busy', {
-      since: maintenance.startedAt,
+      since: isFresh ? maintenance.startedAt : lastSeenAt(server),
       reason: maintenance.reason ?? 'no reason was given',
     });
     const unexpected = own.filter(({ expected }) => expected === undefined);
@@ -164,10 +162,19 @@ export function serverStanding(server: ClusterServer, { state, cluster, findings
     });
     return withFindings(withNote(outside, 'not in the pool', 'quiet'), own);
   }
-  if (isFresh) return withFindings(standing(word, 'good'), own);
+  const retirement = runningPlans(state).find(
+    ({ plan: { goal } }) => goal.kind === 'retire' && goal.server === name,
+  );
+  const noted = (base: Standing): Standing =>
+    retirement ? withNote({ ...base, reason: `${retirement.plan.id} retires it` }, 'retiring', 'busy') : base;
+  if (isFresh) return withFindings(noted(standing(word, 'good')), own);
   // The other findings follow from the outage.
   const muted = own.filter(({ mutedUntil }) => mutedUntil !== null);
-  return withFindings(standing(word, 'critical', { since: Math.max(reportAt, beatAt ?? 0) }), muted);
+  return withFindings(noted(standing(word, 'critical', { since: lastSeenAt(server) })), muted);
+}
+
+export function lastSeenAt({ state }: ClusterServer): number {
+  return Math.max(state.reportAt, state.beatAt ?? 0);
 }
 
 export function viewServer(server: ClusterServer, current: Current, trouble?: Trouble): ServerView {

@@ -13,8 +13,10 @@ import { disksUnder } from '../../core/cluster/disks/server-disks.ts';
 import { openPlans } from '../../core/cluster/plan-index.ts';
 import { brickSpace } from '../../core/cluster/space/brick-space.ts';
 import { freeFor } from '../../core/cluster/space/root-reserve.ts';
+import { fullPercent } from '../../core/growth/level.ts';
 import type { Reservation } from '../../core/placement/placement-request.ts';
 import { plannedPlaces } from '../../core/placement/reservations.ts';
+import { whyUnusable } from '../../core/placement/unusable-slot.ts';
 import type { Current } from '../../loop/current.ts';
 import { Amount, Count } from './page.ts';
 import { Standing, standing } from './standing.ts';
@@ -28,7 +30,7 @@ export const SlotView = Type.Object({
   standing: Standing,
   /** Tags of the slot and its server. */
   tags,
-  /** Why no brick can be placed here. Null if the slot is usable. */
+  /** Why no brick can be placed here. Null if its server reports no problem. */
   problem,
   /** The declared disk of the slot, which may still need formatting. Null if none was declared. */
   disk: Nullable(SlotDisk),
@@ -74,9 +76,22 @@ export function viewSlots(slots: readonly ClusterSlot[], { state, cluster }: Cur
 const keyOf = ({ server, mountPoint }: Pick<Reservation, 'server' | 'mountPoint'>) =>
   `${server} ${mountPoint}`;
 
-function slotStanding({ slot: { problem, disk }, isFresh }: ClusterSlot): Standing {
-  if (problem !== null) return standing('unusable', 'warning', { reason: problem.sentence });
+/** Whether the slot can take a brick. That of an offline server counts if it had no problem. */
+export function isUsable(slot: ClusterSlot): boolean {
+  return slotStanding(slot).severity !== 'warning';
+}
+
+function slotStanding(whole: ClusterSlot): Standing {
+  const {
+    slot: { problem, disk },
+    isFresh,
+    filesystem,
+  } = whole;
+  const reason = problem?.sentence ?? (isFresh ? whyUnusable(whole) : null);
+  if (reason !== null) return standing('unusable', 'warning', { reason });
   if (!isFresh) return standing('stale', 'quiet');
+  if (filesystem && 100 * filesystem.freeBytes < fullPercent * filesystem.sizeBytes)
+    return standing('full', 'warning');
   if (disk?.state !== 'blank') return standing('ok', 'good');
   return standing('blank', 'quiet', {
     reason: `blank disk ${disk.device}, to be formatted for its first brick`,

@@ -24,7 +24,7 @@ export function volumeStanding({ findings, cluster }: Current, volume: ClusterVo
   return withFindings(availabilityOf(volume), findingsByVolume(findings, cluster).get(volume.volume.name));
 }
 
-/** Whether a finding says that the volume is full now, and no other subvolume takes its new files. It then has no forecast. */
+/** Whether a finding says that the volume is full now, and no other subvolume takes its new files. */
 export function isFull({ findings, cluster }: Current, { volume, subvolumes }: ClusterVolume): boolean {
   const own = findingsByVolume(findings, cluster).get(volume.name) ?? [];
   const hasRoom = subvolumes.length > 1 && subvolumes.some((each) => !isDiverted(volume, each));
@@ -42,7 +42,7 @@ const decisionSeverities: Readonly<Record<DecisionKind, Standing['severity']>> =
   changing: 'busy',
 };
 
-/** A volume that `isWell` is started, and has no critical finding. */
+/** A volume that `isWell` is started, has current data, and has no critical finding. */
 export function growthStanding(
   { kind, sentence: reason }: { readonly kind: DecisionKind; readonly sentence: string },
   isWell: boolean,

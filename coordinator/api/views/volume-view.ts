@@ -171,6 +171,7 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
   const policy = policyOf(state, volume.name);
   const fullAt = outOfSpaceAt(current, cluster);
   const critical = criticalByVolume(current.findings, current.cluster).get(volume.name);
+  const condition = conditionOf(cluster);
   const hasNoRoom = isFull(current, cluster);
   const filled = hasNoRoom ? [] : filledSubvolumes({ state, policy, volume: cluster }, now);
   return {
@@ -180,7 +181,11 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
     status: volume.status,
     standing: volumeStanding(current, cluster),
     growthStanding:
-      decision && growthStanding(decision, volume.status === 'started' && critical === undefined),
+      decision &&
+      growthStanding(
+        decision,
+        critical === undefined && condition !== null && condition.kind !== 'unknown' && fullest !== null,
+      ),
     isFull: hasNoRoom,
     shape: {
       subvolumes: subvolumes.length,
@@ -201,7 +206,7 @@ export function summarizeVolume(current: Current, cluster: ClusterVolume): Volum
     filledSubvolumes: filled.map(({ subvolume }) => subvolume.index),
     lastExpansion: viewLastExpansion(state, cluster),
     bricksUp: countStates(bricksOf(cluster)),
-    condition: conditionOf(cluster),
+    condition,
     ...(critical && {
       criticalFinding: {
         code: critical.code,

@@ -62,7 +62,10 @@ const mostConsequences = 8;
 export const severityColours = { ok: 'green', info: 'green', warning: 'yellow', critical: 'red' } as const;
 
 /** Returns the health in one line, with the most severe finding. */
-export function renderHealth({ status, summary }: HealthView, terminal: Terminal): string {
+export function renderHealth({ status, summary, standing }: HealthView, terminal: Terminal): string {
+  // The summary of another status already says what is wrong.
+  const notes = status === 'ok' ? standing.notes : [];
+  if (notes.length > 0) return `OK  ${printable(summary)} (${printable(notes.join(', '))})\n`;
   return `${terminal.paint(status.toUpperCase(), severityColours[status])}  ${printable(summary)}\n`;
 }
 

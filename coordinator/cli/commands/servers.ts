@@ -39,7 +39,9 @@ function renderServer(server: ServerView, width: number | null): string {
     ...(found === 0 ? [] : [`${counted(found, 'finding')}. For details: mortar findings`]),
   ];
   const sections = server.sections.filter(({ problem }) => width === null || problem !== null);
-  const peers = (server.peerList ?? []).filter(({ isConnected }) => width === null || !isConnected);
+  const peers = ((server.peers && server.peerList) ?? []).filter(
+    ({ isConnected }) => width === null || !isConnected,
+  );
   const tables = [
     renderList({ fields: sectionFields, empty: '' }, sections, width),
     renderList({ fields: peerFields, empty: '' }, peers, width),

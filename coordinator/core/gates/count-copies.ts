@@ -83,9 +83,9 @@ function hasOutdatedRoot({ isUp, seen }: ClusterBrick, set: readonly ClusterBric
 
 /** `2 of 3 copies, rebuilding, 40%`. */
 export function describeCopies(count: CopyCount): string {
-  const { proved, total, isRebuilding, crashed, behind, unchecked, rebuiltShare } = count;
+  const { proved, unknown, total, isRebuilding, crashed, behind, unchecked, rebuiltShare } = count;
   return [
-    `${proved.length} of ${total} copies`,
+    `${proved.length} of ${total} copies${unknown.length > 0 ? ` confirmed, no data about ${unknown.length}` : ''}`,
     ...(isRebuilding ? ['rebuilding'] : []),
     ...(rebuiltShare !== null && rebuiltShare < 1 ? [`${Math.floor(100 * rebuiltShare)}%`] : []),
     ...(crashed.length > 0 ? [`${crashed.length} unchecked after a crash`] : []),

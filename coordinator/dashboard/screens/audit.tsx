@@ -3,7 +3,7 @@ import type { AuditEntry } from '../../columns/access.ts';
 import { auditFields } from '../../columns/access.ts';
 import { questions } from '../client/questions.ts';
 import { useFilters } from '../client/route.ts';
-import { Badge } from '../components/elements/badge.tsx';
+import { State } from '../components/elements/badge.tsx';
 import { Title } from '../components/elements/headings.tsx';
 import { Listing } from '../components/elements/listing.tsx';
 import { Moment } from '../components/elements/quantities.tsx';
@@ -43,8 +43,8 @@ function AuditTable({ entries }: { entries: readonly AuditEntry[] }) {
       fields={auditFields}
       looks={{
         when: { cell: ({ at }) => <Moment at={at} /> },
-        from: { cell: ({ address }) => address ?? 'coordinator host' },
         request: { cell: (entry) => <RequestedChange entry={entry} /> },
+        result: false,
         status: false,
         error: false,
       }}
@@ -55,14 +55,14 @@ function AuditTable({ entries }: { entries: readonly AuditEntry[] }) {
 
 /** Shows `approve plan` for `approvePlan`. The path identifies the plan. */
 function RequestedChange({
-  entry: { operation, method, path, status, problem, changes },
+  entry: { operation, method, path, standing, problem, changes },
 }: {
   entry: AuditEntry;
 }) {
   return (
     <>
       {operation?.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`) ?? 'unknown operation'}{' '}
-      <Badge tone={status < 400 ? 'good' : 'warning'}>{status < 400 ? 'done' : 'refused'}</Badge>
+      <State of={standing} />
       <p class="fine long">
         {method} {path}
       </p>

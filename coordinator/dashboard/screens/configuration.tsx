@@ -25,7 +25,7 @@ export function ConfigurationScreen({ name }: { name: string }) {
             <p class="facts">
               <span>generation {wanted.generation}</span>
               <span>manual changes are {driftWords[wanted.content.drift]}</span>
-              <a href={linkTo('servers', name)}>server</a>
+              {configuration.isTaken !== null && <a href={linkTo('servers', name)}>server</a>}
             </p>
             {differences.map(({ sentence }) => (
               <p key={sentence} class="card sentence">

@@ -142,7 +142,7 @@ function Holdings({ server }: { server: ServerView }) {
 
 /** Returns `2 empty`, with the number of those that cannot be used. */
 function describeSlots(slots: NonNullable<ServerView['slotList']>): string {
-  const usable = slots.filter(({ problem }) => problem === null);
+  const usable = slots.filter(({ standing }) => standing.severity !== 'warning');
   const empty = `${usable.filter(({ bricks }) => bricks.length === 0).length} empty`;
   return usable.length === slots.length ? empty : `${empty}, ${slots.length - usable.length} not usable`;
 }

@@ -1,14 +1,15 @@
 // Each object has one state, which is green only with evidence, and which the command prints as the page gets it.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { planStanding, stepStanding } from '../../../coordinator/api/views/plan-standing.ts';
 import type { Standing } from '../../../coordinator/api/views/standing.ts';
 import { labelOf } from '../../../coordinator/columns/field.ts';
-import type { State } from '../../../coordinator/core/cluster/state.ts';
+import { freshBeatMs, type State } from '../../../coordinator/core/cluster/state.ts';
 import { createTarget } from '../../../coordinator/notify/create-targets.ts';
-import { dayMs, hourMs } from '../../../shared/lib/time.ts';
+import { atTime, dayMs, hourMs } from '../../../shared/lib/time.ts';
 import { newsEvents } from '../../../shared/model/findings/notification.ts';
 import { expectSameStates } from '../../simulation/agree-on-states.ts';
 import { alikeServers, buildState, morning, type StateSpec } from '../../support/clusters/cluster-builder.ts';
+import { runMortar } from '../cli/run-mortar.ts';
 import { serveState } from './served-state.ts';
 
 const bricks = [1, 2, 3].map((n) => `gluster${n}:b1/films`);
@@ -38,6 +39,11 @@ async function serve(state: State) {
       const answer = await get(path);
       const { standing }: { standing: Standing } = answer.items?.[0] ?? answer;
       return `${standing.severity}: ${labelOf(standing)}`;
+    },
+    async print(line: string): Promise<string> {
+      const url = await served.api.listen({ host: '127.0.0.1', port: 0 });
+      onTestFinished(() => served.api.close());
+      return (await runMortar(line.split(' '), { url })).stdout;
     },
     agree: () => expectSameStates(served.apiOptions.coordination),
   };
@@ -71,13 +77,60 @@ test('a muted outage stays visible', async () => {
 });
 
 test('a cluster whose problems are all muted is not green', async () => {
-  const { shown, post } = await serve(
+  const { shown, post, print } = await serve(
     buildState({ servers: { a: { b1: { isMounted: false } } }, volumes: {} }),
   );
   await post('findings/slot-unmounted/mute', { forMs: dayMs });
   expect([await shown('health'), await shown('servers')]).toEqual([
     'quiet: Healthy (1 muted)',
     'quiet: online (1 muted)',
+  ]);
+  expect(await print('status')).toMatch(/^OK {2}Healthy: .* \(1 muted\)\n/);
+});
+
+test('nothing that depends on a silent server is green or certain, even before there is a finding', async () => {
+  const { clock, shown, get, print } = await serve(
+    clusterWith({ silentMs: { gluster1: freshBeatMs - 100 } }),
+  );
+  await clock.advance(100);
+  expect((await get('volumes/films')).subvolumes[0].copies.sentence).toBe(
+    '2 of 3 copies confirmed, no data about 1',
+  );
+  expect((await get('volumes/films')).growthStanding.severity).not.toBe('good');
+  expect(await shown('health')).not.toMatch(/^good/);
+  const printed = await print('server show gluster1');
+  expect(printed).toContain('peers connected unknown');
+  expect(printed).not.toContain('CONNECTED');
+});
+
+test('a server in maintenance is offline since it was last seen', async () => {
+  const { get, post } = await serve(clusterWith({ silentMs: { gluster1: hourMs } }));
+  await post('maintenance', { servers: ['gluster1'] });
+  expect((await get('health')).maintenance.sentence).toBe(
+    `gluster1 has been offline since ${atTime(morning - hourMs)}`,
+  );
+  expect((await get('servers/gluster1')).standing.since).toBe(morning - hourMs);
+});
+
+test('a full slot is not green, and counts neither as usable nor as empty', async () => {
+  const { get, shown } = await serve(
+    buildState({ servers: { a: { b1: { freePercent: 0 }, b2: {} } }, volumes: {} }),
+  );
+  expect(await shown('slots')).toBe('warning: full');
+  expect((await get('servers/a')).slots).toEqual({ total: 2, usable: 1 });
+  expect((await get('health')).counts.slots).toEqual({ total: 2, usable: 1 });
+  expect((await get('capacity')).emptySlots.total).toBe(1);
+});
+
+test('the journal has only what a freeze or a thaw has changed', async () => {
+  const { api, get } = await serve(clusterWith());
+  const frozen = { isFrozen: true };
+  for (const payload of [{ isFrozen: false }, frozen, frozen, { ...frozen, freezeReason: 'a move' }])
+    await api.inject({ method: 'PATCH', url: '/v1/cluster', payload });
+  const { items } = await get('journal');
+  expect(items.map(({ message }: { message: string }) => message.split(' by ')[0])).toEqual([
+    'the reason for the freeze was changed',
+    'the cluster was frozen',
   ]);
 });
 
@@ -90,6 +143,19 @@ test('a maintenance is shown with its reason, also in the journal', async () => 
   ]);
   expect((await get('server-map')).items[0].standing.reason).toBe('a new kernel');
   expect(JSON.stringify(await get('journal'))).toContain('a new kernel');
+  await agree();
+});
+
+test('a server that is being retired names its plan', async () => {
+  const films = { kind: 'replicate', members: 3, bricks } as const;
+  const { get, post, shown, agree } = await serve(
+    buildState({ servers: alikeServers(4, { b1: {} }), volumes: { films } }),
+  );
+  const { proposed } = await post('servers/gluster1/plans', { goal: 'retire', propose: true });
+  expect(await shown('servers')).toBe('good: online');
+  await post(`plans/${proposed.id}/approve`, { hash: proposed.hash });
+  expect(await shown('servers')).toBe('busy: online (retiring)');
+  expect((await get('servers/gluster1')).standing.reason).toContain(proposed.id);
   await agree();
 });
 
@@ -219,13 +285,13 @@ test('a target is green only after a whole delivery with its present settings', 
   const tested = () => post('notifications/test', {}).then(() => shown('notifications'));
   useHook('https://chat.example/a', async () => null);
   expect(await shown('notifications')).toBe('quiet: untested');
-  expect(await tested()).toBe('good: ok');
+  expect([await tested(), await shown('audit')]).toEqual(['good: ok', 'good: done']);
   useHook('https://chat.example/a', async () => 'one recipient was refused');
   expect(await shown('notifications')).toBe('good: ok');
   expect(await tested()).toBe('warning: incomplete');
   useHook('https://chat.example/b', () => Promise.reject(new Error('no such hook')));
   expect(await shown('notifications')).toBe('quiet: untested');
-  expect(await tested()).toBe('critical: failing');
+  expect([await tested(), await shown('audit')]).toEqual(['critical: failing', 'warning: failed']);
 });
 
 test.each([

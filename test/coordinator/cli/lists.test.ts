@@ -128,7 +128,7 @@ test.each([
   ],
   [
     ['slots', '--filter', 'state=broken'],
-    '--filter state: unknown value "broken"; use ok, stale, or state~broken to search the text\n',
+    '--filter state: unknown value "broken"; use ok, stale, full, or state~broken to search the text\n',
   ],
   [['mounts', '--filter', 'state=foo'], '--filter state: unknown value "foo"; use answers, silent, '],
   [['volumes', '--filter', 'decision=grow'], '--filter decision: unknown value "grow"; '],

@@ -75,7 +75,7 @@ test('a token that is made on the socket opens the port for its role, until it i
 
   const audit = (await runMortar(['audit'], { url: socket })).stdout;
   expect(audit).toMatch(/ carol +127\.0\.0\.1 +PATCH \/v1\/cluster +403 +this requires the role operator/);
-  expect(audit).toMatch(/ this host +POST \/v1\/tokens +201 /);
+  expect(audit).toMatch(/ coordinator host +POST \/v1\/tokens +201 /);
   expect(audit).not.toContain(token);
 });
 

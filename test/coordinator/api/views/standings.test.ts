@@ -3,12 +3,15 @@
 import { expect, test } from 'vitest';
 import { viewConfiguration } from '../../../../coordinator/api/views/configuration-view.ts';
 import { listedDisks, viewDisk } from '../../../../coordinator/api/views/disk-view.ts';
+import { viewMounts } from '../../../../coordinator/api/views/mount-view.ts';
 import { planStanding } from '../../../../coordinator/api/views/plan-standing.ts';
 import { listPlan } from '../../../../coordinator/api/views/plan-view.ts';
 import { type ShareView, shareStanding } from '../../../../coordinator/api/views/share-view.ts';
+import { noteOn } from '../../../../coordinator/columns/places.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { withStep } from '../../../../coordinator/core/execution/step-progress.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { emptyCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { ServerName } from '../../../../shared/model/names.ts';
 import type { PlanRecord } from '../../../../shared/model/plan/plan.ts';
 import { defaultClusterIntent } from '../../../../shared/model/policy/cluster-intent.ts';
@@ -121,9 +124,29 @@ test('a disk that has just become a slot is not blank, although the inventory st
     inventory: seen([seenDisk('sdb'), seenDisk('sdc')]),
   }));
   const cluster = viewCluster(state, morning);
-  expect(cluster.servers.flatMap(listedDisks).map((each) => viewDisk(each, cluster).use)).toEqual([
+  expect(cluster.servers.flatMap(listedDisks).map((each) => viewDisk(each, cluster, state).use)).toEqual([
     'slot',
     'blank',
+  ]);
+});
+
+test('a disk and a mount that are declared say so before their agents know them', () => {
+  const declared = {
+    ...emptyCluster,
+    servers: [{ name: server, disks: [{ device: '/dev/sdb', mount: '/bricks/a' }] }],
+    mounts: [{ volume: 'films', on: ['web1'], at: '/mnt/films', options: [] }],
+  };
+  const state = oneServer(() => ({ inventory: seen([seenDisk('sdb'), seenDisk('sdc')]) }), {
+    declaration: { cluster: declared as never, changedAt: 0 },
+  });
+  const cluster = viewCluster(state, morning);
+  const disks = cluster.servers.flatMap(listedDisks).map((each) => viewDisk(each, cluster, state));
+  expect(disks.map((disk) => [disk.use, disk.slots, noteOn(disk)])).toEqual([
+    ['slot', ['/bricks/a'], 'declared, waits to be formatted'],
+    ['blank', [], null],
+  ]);
+  expect(viewMounts({ state, cluster })).toMatchObject([
+    { machine: 'web1', standing: { word: 'waiting', reason: 'no agent has reported from web1' } },
   ]);
 });
 
