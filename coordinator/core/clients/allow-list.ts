@@ -85,8 +85,11 @@ export function isSameAllowList(one: string, other: string): boolean {
 
 /** The clients of each directory: `/sub(10.0.0.9|web)` applies to one, and names without a directory to the whole volume (`/`). */
 export function readAllowList(value: string): Map<string, Set<string>> {
+  const entries = value.split(',').filter((each) => each !== '');
+  // Most lists are plain, and have hundreds of entries in a large pool.
+  if (entries.length > 0 && !/[(|]/.test(value)) return new Map([['/', new Set(entries)]]);
   const directories = new Map<string, Set<string>>();
-  for (const entry of value.split(',').filter((each) => each !== '')) {
+  for (const entry of entries) {
     const [, directory = '/', names = entry] = /^(\/[^(]*)\((.*)\)$/.exec(entry) ?? [];
     const clients = directories.get(directory) ?? new Set<string>();
     for (const name of names.split('|')) clients.add(name);

@@ -5,6 +5,7 @@ import { Value } from 'typebox/value';
 import { nearest } from '../../lib/did-you-mean.ts';
 import { MortarError } from '../../lib/errors.ts';
 import { valueAt } from '../../lib/json-pointer.ts';
+import { memoize } from '../../lib/memoize.ts';
 import { isRecord, mergePatch } from '../../lib/merge-patch.ts';
 import { readValue } from '../../lib/read-value.ts';
 import { schemaAt, variantsOf } from '../../lib/schema-shape.ts';
@@ -60,7 +61,7 @@ export function withoutEmptiedParts(change: PolicyChange): PolicyChange {
 /** Returns `change` with one more setting of a policy like `known`. Throws MortarError('bad-input') if there is no such setting. */
 export function withSetting(known: object, change: PolicyChange, key: string, value: unknown): PolicyChange {
   const names = key.split('.');
-  const whole = begun(known, parts);
+  const whole = withAllParts(known);
   const place = valueAt(whole, names);
   if (place === undefined)
     throw new MortarError('bad-input', `unknown setting "${key}"; ${settingsLike(whole, key)}`);
@@ -94,6 +95,9 @@ function mayBeNone(names: readonly string[]): boolean {
   const variants = variantsOf(schemaAt(Policy, names));
   return variants.length === 0 || variants.some(({ type }) => type === 'null');
 }
+
+/** A table asks this for each of its settings. */
+const withAllParts = memoize((known: object) => begun(known, parts));
 
 /** Returns `known` with the initial values of its unset parts. */
 function begun(known: object, beginnings: object): object {

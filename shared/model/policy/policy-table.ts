@@ -1,6 +1,5 @@
 // Reads and writes a policy as a TOML table, PURE. It has the same settings and notation for sizes, durations and "none" as `mortar policy
 // --set`. Keys can have dots or be in nested tables.
-import { Value } from 'typebox/value';
 import { writeBytes } from '../../lib/bytes.ts';
 import { MortarError } from '../../lib/errors.ts';
 import { inputLimits } from '../../lib/input-limits.ts';
@@ -10,6 +9,7 @@ import { isRecord } from '../../lib/merge-patch.ts';
 import { readValue } from '../../lib/read-value.ts';
 import { isSameJson } from '../../lib/same-json.ts';
 import { isSize, schemaAt } from '../../lib/schema-shape.ts';
+import { Compile } from '../compile.ts';
 import { defaultPolicy, Policy } from './policy.ts';
 import {
   changedPolicy,
@@ -50,7 +50,7 @@ export function readPolicyTable(base: Policy, table: unknown, known: object = ba
     }
   }
   const policy = changedPolicy(base, withoutEmptiedParts(change));
-  const invalid = invalidPlaces(Policy, Value.Errors(Policy, policy), policy);
+  const invalid = invalidPlaces(Policy, Compile(Policy).Errors(policy), policy);
   for (const { pointer, detail } of invalid) {
     // Only the newer program knows the values of its settings.
     if (schemaAt(Policy, pathOf(pointer)) === undefined) continue;

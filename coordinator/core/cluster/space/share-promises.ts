@@ -1,6 +1,7 @@
 // The space that shares may still take on the filesystems of a volume. Volumes with bricks on the same filesystem use the same free space, so
 // the shares of all of them count.
 
+import { memoize } from '../../../../shared/lib/memoize.ts';
 import { isLimitedByPool } from '../../../../shared/model/report/thin-space.ts';
 import type { Share } from '../../../../shared/model/share/share.ts';
 import { dataBricksPerSubvolume } from '../../../../shared/model/volume/volume.ts';
@@ -20,7 +21,7 @@ export function promisesAmong(
   for (const [volume, bytes] of own) {
     // GlusterFS distributes files evenly.
     const perBrick = bytes / volume.subvolumes.length / dataBricksPerSubvolume(volume.volume);
-    for (const place of volume.subvolumes.flatMap(sourcesOfSpace)) {
+    for (const place of volume.subvolumes.flatMap((each) => sourcesOfSpace(each))) {
       const known = onFilesystems.get(place) ?? new Map<ClusterVolume, number>();
       onFilesystems.set(place, known.set(volume, (known.get(volume) ?? 0) + perBrick));
     }
@@ -46,13 +47,13 @@ export function promisesAmong(
 }
 
 /** The filesystems of a subvolume as keys, or their pools: those of ZFS, and thin ones that have less free space. */
-function sourcesOfSpace({ bricks }: Subvolume): string[] {
-  return bricks.flatMap((brick) =>
+const sourcesOfSpace = memoize(({ bricks }: Subvolume): readonly string[] =>
+  bricks.flatMap((brick) =>
     brick.filesystem && (brick.filesystem.zfsPool || isLimitedByPool(brick.filesystem))
       ? (poolKeyOf(brick) ?? [])
       : dataFilesystemsOf({ bricks: [brick] }),
-  );
-}
+  ),
+);
 
 /** What the clients of all `shares` of the volume may still write. A share whose use is unknown counts as empty. */
 function promisedIn(volume: ClusterVolume, shares: readonly Share[]): number {

@@ -85,16 +85,14 @@ function keyOf({ volume }: ClusterVolume, { name }: LostClient, directory: strin
 
 function changesBy(steps: readonly Step[], cluster: Cluster, { declaration }: State): AccessChange[] {
   const byVolume = Map.groupBy(steps.filter(changesAccess), ({ volumeId }) => volumeId);
+  if (byVolume.size === 0) return [];
+  const known = knownNames(declaration?.cluster, cluster);
   return [...byVolume].flatMap(([id, own]) => {
     const volume = id === null ? undefined : volumeById(cluster, id);
     if (volume === undefined) return [];
     const options = { ...volume.volume.options };
     const stages = own.map(({ option, value }) => accessOf(Object.assign(options, { [option]: value })));
-    return {
-      volume,
-      stages,
-      lost: lostClients(cluster, volume, stages, knownNames(declaration?.cluster, cluster)),
-    };
+    return { volume, stages, lost: lostClients(cluster, volume, stages, known) };
   });
 }
 
