@@ -1,8 +1,10 @@
 // Processes requests one after another and lets other work run between them, so a burst of requests cannot block the coordinator. On one
 // connection, a request waits until the previous response has been read, so responses cannot pile up.
+
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Parts } from '../../shared/lib/in-parts.ts';
 import { createInTurn } from '../../shared/lib/in-turn.ts';
 import type { Api } from './typed-instance.ts';
 
@@ -63,6 +65,19 @@ const turns = createTurns(() => performance.now());
 
 /** For requests with long work: resolves when other requests have had their turn. */
 export const nextTurn = turns.next;
+
+/** Runs `parts`, and other work between them. Throws the reason of `signal` instead of the next part. */
+export async function inManyTurns<T>(parts: Parts<T>, signal: AbortSignal): Promise<T> {
+  for (let endAt = 0; ;) {
+    if (performance.now() >= endAt) {
+      await nextTurn();
+      signal.throwIfAborted();
+      endAt = performance.now() + turnMs;
+    }
+    const next = parts.next();
+    if (next.done) return next.value;
+  }
+}
 
 const inTurn = createInTurn();
 

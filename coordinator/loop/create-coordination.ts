@@ -82,7 +82,7 @@ export function createCoordination(edges: {
   }
 
   const muting: Muting = edges.findings;
-  const requests: RequestEdges = { live, clock, commit };
+  const requests = { live, clock, commit } satisfies RequestEdges;
   return {
     ...createDeclaring(requests),
     ...createMaintenanceRequests(requests),

@@ -3,6 +3,7 @@
 
 import { canonicalJson } from '../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../shared/lib/hash.ts';
+import { atOnce, type Parts } from '../../shared/lib/in-parts.ts';
 import {
   type Declaration,
   type DeclaredCluster,
@@ -46,6 +47,8 @@ import { proposePlan } from '../core/plans/propose-plan.ts';
 import { cutOffBy } from '../core/plans/risks/access-risks.ts';
 import { viewCluster } from '../core/view/view-cluster.ts';
 import { entryOfPolicy } from './journal-entries.ts';
+import type { LiveState } from './live-state.ts';
+import { onSameIntents } from './on-same-intents.ts';
 import type { RequestEdges } from './request-edges.ts';
 
 /** The maximum number of changes in a journal entry; the full declaration is in the store. */
@@ -79,14 +82,14 @@ interface DeclarationRequest extends Consent {
   readonly only?: readonly string[];
 }
 
-export function createDeclaring({ live, clock, commit }: RequestEdges) {
+export function createDeclaring({ live, clock, commit }: RequestEdges & { readonly live: LiveState }) {
   /** Previews `declare` without changing anything. */
-  function previewDeclaration({ cluster, remove, only }: DeclarationRequest): DeclarationPreview {
-    const state = live.view();
+  function* previewInParts({ cluster, remove, only }: DeclarationRequest): Parts<DeclarationPreview> {
+    const state = live.snapshot();
     const now = clock.now();
     const before = state.declaration?.cluster ?? null;
     const view = viewCluster(state, now);
-    const { policies, ...ofPolicies } = declaredPolicies(state, cluster);
+    const { policies, ...ofPolicies } = yield* declaredPolicies(state, cluster);
     const shutOut = findShutOut(before, cluster, view);
     const inUse = namesStillInUse(before, cluster, view);
     const tooLarge = whyTooLarge(cluster);
@@ -97,12 +100,12 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       declaration: { cluster, changedAt: edited?.changedAt ?? now },
       policies: new Map([...state.policies, ...policies.map((each) => [each.volume, each.policy] as const)]),
     };
-    const { sharing, ...ofShares } = declaredShares(declared, view, cluster.shares);
+    const { sharing, ...ofShares } = yield* declaredShares(declared, view, cluster.shares);
     const after = {
       ...declared,
       ...(sharing === undefined ? {} : { shares: sharing.shares, shareChanges: sharing.changes }),
     };
-    const shown = previewDeclared(after, now, edited && only);
+    const shown = yield* previewDeclared(after, now, edited && only);
     const changes = [
       ...compareDeclarations(withOwnSettings(state, view, cluster).declared, cluster, view.volumes),
       ...[...ofPolicies.changes, ...ofShares.changes, ...shutOut.changes],
@@ -118,7 +121,9 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
       ...[...ofPolicies.problems, ...ofShares.problems, ...shutOut.problems],
       ...shown.problems,
     ];
-    const risks = declarationRisks(state, after, view, shown.pieces);
+    yield;
+    const risks = yield* declarationRisks(state, after, view, shown.pieces);
+    yield;
     return {
       changes,
       risks,
@@ -137,11 +142,19 @@ export function createDeclaring({ live, clock, commit }: RequestEdges) {
     };
   }
 
+  const previewDeclaration = (request: DeclarationRequest) => atOnce(previewInParts(request));
+
   return {
     previewDeclaration,
+    previewInParts,
+    /** The preview for `declare`, which must follow without a pause. */
+    previewToDeclare: (request: DeclarationRequest) => onSameIntents(live, () => previewInParts(request)),
     /** Declares the cluster unless it is refused. The caller has validated it. */
-    declare(request: DeclarationRequest, who: string): DeclarationPreview {
-      const preview = previewDeclaration(request);
+    declare(
+      request: DeclarationRequest,
+      who: string,
+      preview = previewDeclaration(request),
+    ): DeclarationPreview {
       if (preview.refusals.length > 0) return preview;
       if (request.shown !== undefined && request.shown !== preview.hash) {
         const sentence = 'the changes are no longer those of the preview: check them again';

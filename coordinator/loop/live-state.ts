@@ -89,30 +89,41 @@ export function createLiveState(start: Start) {
     scrubs = withScrubs(scrubs, change.scrubs ?? []);
   }
 
+  /** The current input of the core. */
+  const view = (): State => ({
+    epoch,
+    steadySince: start.steadySince(),
+    ...heard,
+    policies,
+    intent,
+    declaration,
+    shares: sharing?.shares ?? noShares,
+    shareChanges: sharing?.changes,
+    configurations,
+    plans,
+    orders,
+    outcomes,
+    ...carried,
+    histories: start.histories(),
+    dropped: start.dropped(),
+    notified: start.notified(),
+    own: start.own(),
+    providedDisks,
+    scrubs,
+    knownVolumes,
+    diskSupply: start.supply?.(),
+  });
+
   return {
-    /** The current input of the core. */
-    view: (): State => ({
-      epoch,
-      steadySince: start.steadySince(),
-      ...heard,
-      policies,
-      intent,
-      declaration,
-      shares: sharing?.shares ?? noShares,
-      shareChanges: sharing?.changes,
-      configurations,
-      plans,
-      orders,
-      outcomes,
-      ...carried,
-      histories: start.histories(),
-      dropped: start.dropped(),
-      notified: start.notified(),
-      own: start.own(),
-      providedDisks,
-      scrubs,
-      knownVolumes,
-      diskSupply: start.supply?.(),
+    view,
+    /** The same for work with pauses: it has copies of the maps that are changed in place. */
+    snapshot: (): State => ({
+      ...view(),
+      servers: new Map(heard.servers),
+      views: new Map(heard.views),
+      loads: new Map(heard.loads),
+      returnedRuns: new Map(heard.returnedRuns),
+      ...ownMaps({ policies, knownVolumes, outcomes, outbox: [...orders.values()] }),
     }),
     ...hearing,
     /** Replaces what is stored, after another coordinator has changed it. */
@@ -151,7 +162,12 @@ export function createLiveState(start: Start) {
 }
 
 /** Copies of the maps that are changed in place. */
-function ownMaps({ policies, knownVolumes, outbox, outcomes }: Loaded) {
+function ownMaps({
+  policies,
+  knownVolumes,
+  outbox,
+  outcomes,
+}: Pick<Loaded, 'policies' | 'knownVolumes' | 'outbox' | 'outcomes'>) {
   const orders = new Map(outbox.map((order) => [order.id, order]));
   return {
     policies: new Map(policies),

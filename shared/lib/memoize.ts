@@ -26,6 +26,6 @@ export function keepLast<A extends readonly unknown[], V>(make: (...args: A) => 
   };
 }
 
-function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+export function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((item, at) => Object.is(item, b[at]));
 }

@@ -1,4 +1,5 @@
 // The declaration follows every command: after each of a random sequence, the export is true, and applying it changes nothing.
+
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { viewExport } from '../../coordinator/api/views/declaration-view.ts';
@@ -11,6 +12,7 @@ import { compareWithReality } from '../../coordinator/core/declared/compare-with
 import { declareDisks } from '../../coordinator/core/declared/declare-disks.ts';
 import { declaredWork } from '../../coordinator/core/declared/declared-work.ts';
 import type { Coordination } from '../../coordinator/loop/coordination.ts';
+import { atOnce } from '../../shared/lib/in-parts.ts';
 import { slotsOf } from '../../shared/model/declared/declared-disks.ts';
 import type { ServerName, VolumeName } from '../../shared/model/names.ts';
 import type { PlanRequest } from '../../shared/model/plan/goal.ts';
@@ -172,7 +174,7 @@ function isAtRest(api: Coordination): boolean {
   const { state, cluster } = api.current();
   return (
     !openPlans(state).some(({ status }) => isUnderWay(status)) &&
-    declaredWork(state, cluster).every(({ request }) => request === null)
+    atOnce(declaredWork(state, cluster)).every(({ request }) => request === null)
   );
 }
 

@@ -1,24 +1,20 @@
 // The declared cluster: the current declaration, a preview of changes, and an export of the actual state. Clients that cannot read or
 // write TOML, such as the dashboard, get and send cluster.toml as a text.
 
-import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyRequest } from 'fastify';
 import { Type } from 'typebox';
-import { present as existing } from '../../../shared/lib/assert.ts';
-import { MortarError } from '../../../shared/lib/errors.ts';
+import type { Parts } from '../../../shared/lib/in-parts.ts';
 import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
-import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
-import type { Risk } from '../../../shared/model/plan/risk.ts';
 import { Strict } from '../../../shared/model/schema.ts';
 import { writeClusterToml } from '../../../shared/runtime/cluster-toml.ts';
 import { keyAt } from '../../../shared/runtime/config-problems.ts';
-import { expiryRisks } from '../../core/chores/snapshot-retention.ts';
-import { declaredPolicies } from '../../core/declared/declared-policies.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { ExpiryQuery, requireExpiryConfirmed } from '../confirm-expiry.ts';
 import { RefusedError } from '../errors.ts';
-import { inLongTurn } from '../take-turns.ts';
+import { inManyTurns } from '../take-turns.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { admitUploads } from '../uploads/admit-uploads.ts';
 import { DeclarationBody, Removals } from '../uploads/examine-upload.ts';
 import { readUpload } from '../uploads/read-upload.ts';
 import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
@@ -31,27 +27,25 @@ import {
   viewExport,
 } from '../views/declaration-view.ts';
 
+type Wanted = Parameters<Coordination['declare']>[0];
+
 const bodyLimit = inputLimits.bytes;
 
 export function addDeclarationRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'cluster');
-  const signalOf = endOfRequests(api);
-  const readBody = (bytes: Uint8Array, request: FastifyRequest) =>
-    readUpload({ kind: 'body', bytes }, signalOf(request));
+  const { admit, signalOf } = admitUploads(api);
 
-  const previewOf = (wanted: Parameters<Coordination['previewDeclaration']>[0]) =>
-    inLongTurn(() => viewDeclarationPreview(coordination.previewDeclaration(wanted)));
+  async function readBody(bytes: Uint8Array, request: FastifyRequest): Promise<string> {
+    admit(request, bytes.length);
+    return await readUpload({ kind: 'body', bytes }, signalOf(request));
+  }
+
+  const previewOf = async (wanted: Wanted, request: FastifyRequest) =>
+    viewDeclarationPreview(await inManyTurns(coordination.previewInParts(wanted), signalOf(request)));
 
   function present(): DeclaredView {
     const { declaration } = coordination.current().state;
     return { cluster: declaration?.cluster ?? null, changedAt: declaration?.changedAt ?? null };
-  }
-
-  function risksOfDeclared(declared: DeclaredCluster): Risk[] {
-    const { state, cluster } = coordination.current();
-    const { policies } = declaredPolicies(state, declared);
-    const changed = policies.map(({ volume, policy }) => [volume, policy] as const);
-    return expiryRisks(state, { ...state, policies: new Map([...state.policies, ...changed]) }, cluster);
   }
 
   return [
@@ -75,14 +69,13 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       bodyLimit,
       readBody,
       preValidation: coordination.renewClients,
-      handler: (request, reply) =>
-        inLongTurn(() => {
+      handler(request, reply) {
+        function* declare(wanted: Wanted): Parts<DeclarationPreviewView> {
+          const preview = yield* coordination.previewToDeclare(wanted);
           requireVersion(request, present(), 'the declaration');
-          const wanted = request.body;
           // The hash of a preview covers its risks.
-          if (wanted.shown === undefined)
-            requireExpiryConfirmed(request.query, risksOfDeclared(wanted.cluster));
-          const answer = coordination.declare(wanted, askerOf(request));
+          if (wanted.shown === undefined) requireExpiryConfirmed(request.query, preview.risks);
+          const answer = coordination.declare(wanted, askerOf(request), preview);
           if (answer.refusals.length > 0) {
             const reasons = answer.refusals.map(({ pointer, sentence }) =>
               pointer === null ? sentence : `${keyAt(pointer)}: ${sentence}`,
@@ -92,7 +85,9 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
           request.changes = answer.changes.map(({ sentence }) => sentence);
           withVersion(reply, present());
           return viewDeclarationPreview(answer);
-        }),
+        }
+        return inManyTurns(declare(request.body), signalOf(request));
+      },
     }),
 
     routes.post('/v1/cluster/declared/preview', {
@@ -106,7 +101,7 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       preValidation: coordination.renewClients,
       handler(request) {
         request.isQuestion = true;
-        return previewOf(request.body);
+        return previewOf(request.body, request);
       },
     }),
 
@@ -144,10 +139,11 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       async handler(request) {
         request.isQuestion = true;
         const { text, remove = [] } = request.body;
+        admit(request, text.length);
         const read = (problems: PlacedProblem[]) =>
           readUpload({ kind: 'file', text, problems }, signalOf(request));
         const { cluster, warning } = await read([]);
-        const preview = await previewOf({ cluster, remove });
+        const preview = await previewOf({ cluster, remove }, request);
         const placed = preview.refusals.filter(
           (refusal): refusal is PlacedProblem => refusal.pointer !== null,
         );
@@ -161,33 +157,4 @@ export function addDeclarationRoutes(api: Api, coordination: Coordination) {
       },
     }),
   ];
-}
-
-/** Returns a function that gives each request a signal, which aborts when its caller has left or the API closes. */
-function endOfRequests(api: Api): (request: FastifyRequest) => AbortSignal {
-  const closing = new AbortController();
-  const replies = new WeakMap<FastifyRequest, FastifyReply>();
-  api.addHook('preClose', async () => closing.abort());
-  // The parser of a body gets no reply.
-  api.addHook('preParsing', (request, reply, _payload, done) => {
-    replies.set(request, reply);
-    done();
-  });
-  return (request) => {
-    const reply = existing(replies.get(request), 'the reply to an upload');
-    const ended = new AbortController();
-    const end = (): void =>
-      ended.abort(new MortarError('rate-limited', 'the file was not read; try again later'));
-    const close = (): void => {
-      // An open connection would keep the API from closing.
-      void reply.header('connection', 'close');
-      end();
-    };
-    closing.signal.addEventListener('abort', close, { signal: ended.signal });
-    // `request.signal` already aborts when the body has been read.
-    reply.raw.once('close', end);
-    if (reply.raw.closed) end();
-    else if (closing.signal.aborted) close();
-    return ended.signal;
-  };
 }

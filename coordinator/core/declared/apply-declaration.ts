@@ -2,6 +2,7 @@
 // a new volume and its disks are created as previewed. Failed plans are retried only when the declaration is applied again, except those for
 // shares.
 
+import { atOnce } from '../../../shared/lib/in-parts.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import { type PlanRequest, volumeOf } from '../../../shared/model/plan/goal.ts';
 import type { PlanRecord } from '../../../shared/model/plan/plan.ts';
@@ -72,7 +73,7 @@ function openWork(state: State, cluster: Cluster): DeclaredWork[] {
   if (ongoing(state, cluster, null).running.length > 0) return [];
   // A plan may need other options than the declared ones for a while.
   const changing = runningPlans(state).map(({ plan }): string | null => volumeOf(plan.goal));
-  return declaredWork(state, cluster).filter(({ subject }) => !changing.includes(subject));
+  return atOnce(declaredWork(state, cluster)).filter(({ subject }) => !changing.includes(subject));
 }
 
 type Action = { readonly kind: 'start'; readonly record: PlanRecord } | Held;

@@ -2,6 +2,7 @@
 // machines that do not report, and pending changes in Gluster.
 
 import { sortedByText } from '../../../shared/lib/compare-text.ts';
+import { atOnce } from '../../../shared/lib/in-parts.ts';
 import { memoize } from '../../../shared/lib/memoize.ts';
 import {
   type DeclaredCluster,
@@ -63,7 +64,7 @@ const compared = memoize((cluster: Cluster, state: State, findings: readonly Fin
     compareMachine(declared, machine, state, cluster),
   );
   // A running plan removes these differences; findings show what blocks it.
-  const work = declaredWork(state, cluster).map(({ subject, sentence }) => ({ subject, sentence }));
+  const work = atOnce(declaredWork(state, cluster)).map(({ subject, sentence }) => ({ subject, sentence }));
   const found = findings
     .filter(({ code, subject }) => codes.has(code) || (slotCodes.has(code) && slots.has(subject)))
     .map(({ subject, sentence }) => ({ subject, sentence }));

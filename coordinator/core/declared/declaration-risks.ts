@@ -1,5 +1,7 @@
 // All harm that applying a declaration can do: clients that are cut off, disks that are formatted, snapshots that expire, and files that move without approval.
+
 import { present } from '../../../shared/lib/assert.ts';
+import { flatMapInParts, type Parts } from '../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import { typeOf } from '../../../shared/model/declared/declared-volumes.ts';
 import { type Risk, riskOf } from '../../../shared/model/plan/risk.ts';
@@ -17,12 +19,12 @@ import { gatewayRisks } from './gateway-risks.ts';
 import type { DeclaredPiece } from './preview-declared.ts';
 
 /** `after` has the new declaration with its policies and shares, and `pieces` are its work. `cluster` is the view of `before`. */
-export function declarationRisks(
+export function* declarationRisks(
   before: State,
   after: State,
   cluster: Cluster,
   pieces: readonly DeclaredPiece[],
-): Risk[] {
+): Parts<Risk[]> {
   const declared = present(after.declaration, 'the declaration').cluster;
   const steps = plannedSteps(pieces);
   const planned = new Set(
@@ -43,9 +45,11 @@ export function declarationRisks(
       unplaced.map(({ name }) => name),
     ),
   ];
+  const byVolume = Map.groupBy(steps, (step) => ('volume' in step ? step.volume : null));
+  const ofSteps = yield* flatMapInParts([...byVolume.values()], (own) => findRisks(own, cluster, after));
   return [
     ...gatewayRisks(before, after, cluster),
-    ...findRisks(steps, cluster, after),
+    ...new Map(ofSteps.map((risk) => [risk.sentence, risk])).values(),
     ...typeRisks(unplaced.map((volume) => ({ ...typeOf(volume), volume: volume.name }))),
     ...optionRisks(settings, cluster),
     ...disks.flatMap((sentence) => riskOf('disk-formatted', sentence)),

@@ -1,6 +1,8 @@
 // The policies that a declaration sets. Each policy is stored in one place only. Applying a declaration sets it there once and does not
 // keep it in the declaration, so a later `mortar policy` takes precedence.
+
 import { didYouMean } from '../../../shared/lib/did-you-mean.ts';
+import type { Parts } from '../../../shared/lib/in-parts.ts';
 import { inputLimits } from '../../../shared/lib/input-limits.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import {
@@ -27,12 +29,13 @@ export interface DeclaredPolicies {
 }
 
 /** The policies that `cluster` would change in `state`. Its settings were already checked one by one. */
-export function declaredPolicies(state: State, cluster: DeclaredCluster): DeclaredPolicies {
+export function* declaredPolicies(state: State, cluster: DeclaredCluster): Parts<DeclaredPolicies> {
   const policies: { volume: VolumeName; policy: Policy }[] = [];
   const changes: DeclarationChange[] = [];
   const problems: PlacedProblem[] = [];
   for (const [index, { name: volume, policy: table }] of cluster.volumes.entries()) {
     if (table === undefined) continue;
+    yield;
     const before = policyOf(state, volume);
     const { policy } = readDeclaredPolicy(before, table);
     const parts = changedSettings(before, policy);

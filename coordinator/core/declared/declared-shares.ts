@@ -2,6 +2,7 @@
 // does not keep them in the declaration. Shares that are not in the file are left alone.
 
 import { formatExactBytes, formatSizes } from '../../../shared/lib/bytes.ts';
+import type { Parts } from '../../../shared/lib/in-parts.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import { isSameJson } from '../../../shared/lib/same-json.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
@@ -26,15 +27,16 @@ export interface DeclaredSharing {
 }
 
 /** What `shares` would change in `state`, which has the new declaration. They were already checked one by one. */
-export function declaredShares(
+export function* declaredShares(
   state: State,
   cluster: Cluster,
   shares: readonly DeclaredShare[] = [],
-): DeclaredSharing {
+): Parts<DeclaredSharing> {
   let after: ShareIntents | undefined;
   const changes: DeclarationChange[] = [];
   const problems: PlacedProblem[] = [];
   for (const [index, share] of shares.map(shareOf).entries()) {
+    yield;
     const { name, volume, keys, exportId, owner, ...settings } = share;
     const now = after === undefined ? state : { ...state, shares: after.shares, shareChanges: after.changes };
     const known = now.shares.find((each) => each.name === name);

@@ -1,6 +1,7 @@
 // Lists what is declared but not done yet, except for names and firewall rules: disks, the pool, volumes and their options. Each piece that
 // can be done is a request for a goal, like those of operators. Applying the declaration is the approval.
 
+import { flatMapInParts, type Parts } from '../../../shared/lib/in-parts.ts';
 import { pointerOf } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import type { PlanRequest } from '../../../shared/model/plan/goal.ts';
@@ -17,14 +18,14 @@ import { shareWork } from './share-work.ts';
 import { whyMayExist } from './why-may-exist.ts';
 
 /** All pieces in the order in which they must be done, including those of shares that are not declared. */
-export function declaredWork(state: State, cluster: Cluster): DeclaredWork[] {
+export function* declaredWork(state: State, cluster: Cluster): Parts<DeclaredWork[]> {
   const { declaration } = state;
-  if (declaration === null) return shareWork(state, cluster);
+  if (declaration === null) return yield* shareWork(state, cluster);
   return [
     ...disksToPrepare(state, cluster).map((disk) => ({ ...disk, obstacles: [] })),
     ...poolWork(state, cluster, declaration),
-    ...volumeWork(state, cluster, declaration),
-    ...shareWork(state, cluster),
+    ...(yield* volumeWork(state, cluster, declaration)),
+    ...(yield* shareWork(state, cluster)),
   ];
 }
 
@@ -44,8 +45,8 @@ function poolWork(state: State, cluster: Cluster, { cluster: { servers } }: Decl
   ];
 }
 
-function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declaration): DeclaredWork[] {
-  return whole.volumes.flatMap((declared, index): DeclaredWork[] => {
+function volumeWork(state: State, cluster: Cluster, { cluster: whole }: Declaration): Parts<DeclaredWork[]> {
+  return flatMapInParts(whole.volumes, (declared, index): DeclaredWork[] => {
     const { name } = declared;
     const about = { subject: name, obstacles: [] };
     const piece = (sentence: string, request: PlanRequest | null = null) => ({ ...about, request, sentence });

@@ -3,6 +3,7 @@
 
 import { canonicalJson } from '../../../shared/lib/canonical-json.ts';
 import { sha256Hex } from '../../../shared/lib/hash.ts';
+import type { Parts } from '../../../shared/lib/in-parts.ts';
 import type { PlacedProblem } from '../../../shared/lib/json-pointer.ts';
 import type { Declaration } from '../../../shared/model/declared/declared-cluster.ts';
 import { slotsOf } from '../../../shared/model/declared/declared-disks.ts';
@@ -61,13 +62,18 @@ interface Outlook {
 }
 
 /** The preview of the declaration in `state`, at `now` (ms since 1970). `only` limits it to these subjects. */
-export function previewDeclared(state: State, now: number, only?: readonly string[]): DeclaredPreview {
+export function* previewDeclared(
+  state: State,
+  now: number,
+  only?: readonly string[],
+): Parts<DeclaredPreview> {
   const cluster = viewCluster(state, now);
   let outlook: Outlook = { state, cluster, awaitsDisks: null };
   const pieces: DeclaredPiece[] = [];
   const problems: PlacedProblem[] = [];
-  for (const work of declaredWork(state, cluster)) {
+  for (const work of yield* declaredWork(state, cluster)) {
     if (only?.includes(work.subject) === false) continue;
+    yield;
     problems.push(...work.obstacles);
     const found = pieceOf(outlook, work, problems);
     const { awaitsDisks } = outlook;
@@ -117,7 +123,8 @@ function withEarlierAccess(
   if (plan === null || real === undefined) return piece;
   const setsAllow = (step: Step): step is StepOf<'set-option'> =>
     step.kind === 'set-option' && step.option === allowOption && step.volumeId === real.volume.id;
-  const first = earlier.flatMap((each) => each.plan?.steps ?? []).find(setsAllow);
+  const own = earlier.filter(({ subject }) => subject === real.volume.name);
+  const first = own.flatMap((each) => each.plan?.steps ?? []).find(setsAllow);
   if (first === undefined) return piece;
   const steps = plan.steps.map((step) =>
     setsAllow(step) ? { ...step, value: withPresentAccess(cluster, real, step.value, first.value) } : step,
@@ -127,7 +134,8 @@ function withEarlierAccess(
 
 function withPlan(outlook: Outlook, plan: Plan | null): Outlook {
   const { state } = outlook;
-  if (plan === null || state.plans.has(plan.id)) return outlook;
+  // Plans for shares come last and do not depend on each other. Each new map of plans is indexed again.
+  if (plan === null || plan.goal.kind === 'set-shares' || state.plans.has(plan.id)) return outlook;
   return { ...outlook, state: { ...state, plans: new Map(state.plans).set(plan.id, proposePlan(plan)) } };
 }
 

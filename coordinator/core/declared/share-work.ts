@@ -1,5 +1,6 @@
 // What is left to do for shares, as pieces of work like those of the declaration, and what remains when it is done.
 
+import { flatMapInParts, type Parts } from '../../../shared/lib/in-parts.ts';
 import type { VolumeName } from '../../../shared/model/names.ts';
 import type { Step } from '../../../shared/model/plan/step.ts';
 import type { DeletedShare, ShareIntents } from '../../../shared/model/share/share-intents.ts';
@@ -21,10 +22,10 @@ import { shareSteps } from '../goals/set-shares-goal.ts';
 import type { DeclaredWork } from './piece-of-work.ts';
 import { whyMayExist } from './why-may-exist.ts';
 
-export function shareWork(state: State, cluster: Cluster): DeclaredWork[] {
+export function shareWork(state: State, cluster: Cluster): Parts<DeclaredWork[]> {
   const volumes = new Set(state.shares.map(({ volume }) => volume));
   for (const { volume } of state.shareChanges?.deleted ?? []) volumes.add(volume);
-  return [...volumes].sort().flatMap((volume): DeclaredWork[] => {
+  return flatMapInParts([...volumes].sort(), (volume): DeclaredWork[] => {
     const about = { subject: `${volume}/shares`, obstacles: [] };
     const [real, ...others] = volumesNamed(cluster, volume);
     const names = sharesIn(state.shares, volume).map(({ name }) => name);

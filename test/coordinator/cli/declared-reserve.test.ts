@@ -1,4 +1,5 @@
 // A storage.reserve of an existing volume rises only after a preview has shown that, and only once.
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import type { State } from '../../../coordinator/core/cluster/state.ts';
 import { applyDeclaration } from '../../../coordinator/core/declared/apply-declaration.ts';
 import { consentsIn, previewDeclared } from '../../../coordinator/core/declared/preview-declared.ts';
 import { viewCluster } from '../../../coordinator/core/view/view-cluster.ts';
+import { atOnce } from '../../../shared/lib/in-parts.ts';
 import { hourMs } from '../../../shared/lib/time.ts';
 import type { DeclaredCluster } from '../../../shared/model/declared/declared-cluster.ts';
 import {
@@ -35,7 +37,9 @@ const next = (state: State) => applyDeclaration(state, viewCluster(state, mornin
 
 /** The declaration was applied while the reserve was `before`. */
 function stateWith(before: string, now: string): State {
-  const shown = previewDeclared(buildState(withReserve(before), declaring(declared, changedAt)), morning);
+  const shown = atOnce(
+    previewDeclared(buildState(withReserve(before), declaring(declared, changedAt)), morning),
+  );
   return buildState(withReserve(now), declaring(declared, changedAt, consentsIn(shown)));
 }
 

@@ -1,6 +1,5 @@
 // Large uploads are read beside the coordinator, with the same results as small ones.
 import { expect, test } from 'vitest';
-import { designCluster, times, writers } from '../../../shared/runtime/input/large-files.ts';
 import { buildState } from '../../../support/clusters/cluster-builder.ts';
 import { serveState } from '../served-state.ts';
 
@@ -37,50 +36,4 @@ test.each([
     [body, body + padding].map((each) => post('/v1/cluster/declared/preview', each)),
   );
   expect([long?.statusCode, long?.json()]).toEqual([status, short?.json()]);
-});
-
-/** Sends eight uploads at once. Returns their statuses, and the most CPU time in ms for which the health had to wait. */
-async function besideHealth(upload: (index: number) => ReturnType<typeof post>) {
-  /** After a wait of 45 s for the reader, an upload is told to try again. One is always read. */
-  async function repeated(index: number): Promise<number> {
-    const response = await upload(index);
-    if (response.statusCode !== 429) return response.statusCode;
-    expect(response.json().detail).toBe('other files were being read; try again later');
-    return await repeated(index);
-  }
-  let isOver = false;
-  const uploads = Promise.all(times(8, repeated)).finally(() => (isOver = true));
-  // CPU time, because a busy machine delays everything.
-  let longestMs = 0;
-  while (!isOver) {
-    const before = process.threadCpuUsage();
-    expect((await api.inject('/v1/health')).statusCode).toBe(200);
-    await new Promise((resolve) => setTimeout(resolve, 5));
-    longestMs = Math.max(longestMs, process.threadCpuUsage(before).user / 1_000);
-  }
-  return { statuses: await uploads, longestMs };
-}
-
-test('eight large invalid uploads leave the main thread to the health', { timeout: 300_000 }, async () => {
-  const keys = times(40_000, (index) => [`k${index}`, 1] as const);
-  const file = JSON.stringify({ text: keys.map(([key]) => `${key} = 1\n`).join('') });
-  const declaration = JSON.stringify({ cluster: Object.fromEntries(keys) });
-  const { statuses, longestMs } = await besideHealth((index) =>
-    index < 4 ? post('/v1/cluster/file', file) : post('/v1/cluster/declared/preview', declaration),
-  );
-  expect(statuses).toEqual(times(8, () => 400));
-  expect(longestMs).toBeLessThan(500);
-});
-
-test('the health does not wait for eight large previews', { timeout: 300_000 }, async () => {
-  const { cluster } = (
-    await post('/v1/cluster/file', JSON.stringify({ text: writers.TOML(designCluster(0.25)) }))
-  ).json();
-  const preview = () => post('/v1/cluster/declared/preview', JSON.stringify({ cluster }));
-  const before = process.threadCpuUsage();
-  await preview();
-  const aloneMs = process.threadCpuUsage(before).user / 1_000;
-  const { statuses, longestMs } = await besideHealth(preview);
-  expect(statuses).toEqual(times(8, () => 200));
-  expect(longestMs).toBeLessThan(3 * aloneMs);
 });

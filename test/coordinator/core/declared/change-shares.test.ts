@@ -1,10 +1,12 @@
 // Requests for shares: what is refused, and what is stored otherwise.
+
 import { describe, expect, test } from 'vitest';
 import { changeShares, type ShareChange } from '../../../../coordinator/core/declared/change-shares.ts';
 import { declaredShares, withShares } from '../../../../coordinator/core/declared/declared-shares.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { exportIdOf } from '../../../../shared/model/share/export-ids.ts';
@@ -169,15 +171,17 @@ describe('a declaration', () => {
   ]);
 
   test('that was exported changes nothing', () => {
-    expect(declaredShares(state, cluster, exported.shares)).toEqual({ changes: [], problems: [] });
+    expect(atOnce(declaredShares(state, cluster, exported.shares))).toEqual({ changes: [], problems: [] });
   });
 
   test('adds and changes shares, and leaves others alone', () => {
     const { allow, nfs, volume } = photos;
-    const found = declaredShares(state, cluster, [
-      { name: 'music' as ShareName, volume, size: '5GiB', allow, nfs, s3: false },
-      { name: photos.name, volume, size: '12GiB', allow, nfs, s3: false },
-    ]);
+    const found = atOnce(
+      declaredShares(state, cluster, [
+        { name: 'music' as ShareName, volume, size: '5GiB', allow, nfs, s3: false },
+        { name: photos.name, volume, size: '12GiB', allow, nfs, s3: false },
+      ]),
+    );
     expect(found.changes.map(({ sentence }) => sentence)).toEqual([
       'the share music of films is added, for 10.0.5.0/24',
       expect.stringMatching(/^the share photos: size: \d+ GiB → 12 GiB$/),
@@ -194,18 +198,20 @@ describe('a declaration', () => {
     }
     const { shares = [] } = withShares(declare({}), lost.shares);
     expect(shares.flatMap(({ export_id }) => export_id ?? [])).toHaveLength(1);
-    const restored = declaredShares(stateWith([]), cluster, shares);
+    const restored = atOnce(declaredShares(stateWith([]), cluster, shares));
     expect(restored.sharing?.shares).toEqual(lost.shares);
-    expect(declaredShares(lost, cluster, shares)).toEqual({ changes: [], problems: [] });
+    expect(atOnce(declaredShares(lost, cluster, shares))).toEqual({ changes: [], problems: [] });
   });
 
   test('cannot change the ID of an export, or use that of another', () => {
     const id = exportIdOf(photos);
     const declared = { ...present(exported.shares?.[0], 'a share'), size: '1GiB' };
-    const found = declaredShares(state, cluster, [
-      { ...declared, export_id: 20_001 },
-      { ...declared, name: music.name, export_id: id },
-    ]);
+    const found = atOnce(
+      declaredShares(state, cluster, [
+        { ...declared, export_id: 20_001 },
+        { ...declared, name: music.name, export_id: id },
+      ]),
+    );
     expect(found.problems).toEqual([
       {
         pointer: '/shares/0/export_id',

@@ -1,6 +1,8 @@
 // What a declaration sets of policies, beside what an operator has set before.
+
 import { expect, test } from 'vitest';
 import { declaredPolicies } from '../../../../coordinator/core/declared/declared-policies.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { buildState, type PolicyChange, policyWith } from '../../../support/clusters/cluster-builder.ts';
 import { declare } from '../../../support/clusters/declare.ts';
@@ -11,10 +13,12 @@ const found = (policy: Record<string, unknown>, before?: PolicyChange) => {
     { servers: {}, volumes: {} },
     before === undefined ? {} : { policies: { vol1: before } },
   );
-  return declaredPolicies(state, {
-    ...declare({ a: '10.0.0.1 alias-of-a' }),
-    volumes: [{ ...volume, policy }],
-  });
+  return atOnce(
+    declaredPolicies(state, {
+      ...declare({ a: '10.0.0.1 alias-of-a' }),
+      volumes: [{ ...volume, policy }],
+    }),
+  );
 };
 
 test('settings that are not declared stay as an operator has set them', () => {

@@ -1,6 +1,8 @@
 // Options that Gluster refuses for a volume: all of them, or once it was started.
+
 import { expect, test } from 'vitest';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { describeStep } from '../../../../shared/model/plan/step.ts';
@@ -24,7 +26,7 @@ function declaredWith(options: Record<string, string>): DeclaredCluster {
 }
 
 const preview = (declared: DeclaredCluster, cluster: ClusterSpec) =>
-  previewDeclared(buildState(cluster, declaring(declared)), morning);
+  atOnce(previewDeclared(buildState(cluster, declaring(declared)), morning));
 
 test('what Gluster takes before the first start alone is set on a new volume, and refused for one that was started', () => {
   const declared = declaredWith({ 'storage.linux-aio': 'on', 'cluster.granular-entry-heal': 'on' });

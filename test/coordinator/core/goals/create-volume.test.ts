@@ -1,4 +1,5 @@
 // Declared volumes come about: placed before the pool is there, made with their options, and adopted where they are there already.
+
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
@@ -7,6 +8,7 @@ import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { AbsolutePath, VolumeName } from '../../../../shared/model/names.ts';
@@ -38,7 +40,7 @@ function volume(name: string, type: string, more: Partial<DeclaredVolume> = {}):
 const withVolumes = (...volumes: DeclaredVolume[]): DeclaredCluster => ({ ...machines, volumes });
 
 function preview(declared: DeclaredCluster, cluster: ClusterSpec = whole) {
-  return previewDeclared(buildState(cluster, declaring(declared)), morning);
+  return atOnce(previewDeclared(buildState(cluster, declaring(declared)), morning));
 }
 const stepsOf = (plan: { steps: Step[] } | null | undefined) => plan?.steps.map(describeStep);
 

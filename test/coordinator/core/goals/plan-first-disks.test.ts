@@ -1,7 +1,9 @@
 // Declared volumes on servers without slots: the provider creates their disks, as the dry run has shown, and within its limits.
+
 import { expect, test } from 'vitest';
 import type { DiskSupply } from '../../../../coordinator/core/cluster/disks/disk-supply.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
@@ -43,7 +45,7 @@ function supplied({ rest, ...spec }: StateSpec, supply: Partial<DiskSupply> = {}
 }
 
 function preview(declared: DeclaredCluster, cluster = whole, supply: Partial<DiskSupply> = {}) {
-  return previewDeclared(buildState(cluster, supplied(declaring(declared), supply)), morning);
+  return atOnce(previewDeclared(buildState(cluster, supplied(declaring(declared), supply)), morning));
 }
 
 /** Applies `declared` after the dry run `shown`. A disk appears on its server 40 seconds after the provider has created it. */
@@ -128,7 +130,7 @@ test('disks of different sizes are named with each size', () => {
   const listed = { disks: [{ ...disk, sizeBytes: 90 * GiB, isReady: false }], price: null };
   const { rest, ...spec } = supplied(declaring(one), { listed });
   const state = buildState(whole, { ...spec, rest: { ...rest, providedDisks: new Map([[name, disk]]) } });
-  expect(previewDeclared(state, morning).pieces[0]?.sentence).toContain(
+  expect(atOnce(previewDeclared(state, morning)).pieces[0]?.sentence).toContain(
     'with 1 new disk of 90 GiB on gluster1, and 1 new disk of 100 GiB on gluster2, it can be created',
   );
 });

@@ -1,4 +1,5 @@
 // Declared disks are formatted and mounted by themselves, one after the other, and nothing that is not blank is touched.
+
 import { expect, test } from 'vitest';
 import { checkPlan } from '../../../../coordinator/core/decisions/approve-plan.ts';
 import { declaredWork } from '../../../../coordinator/core/declared/declared-work.ts';
@@ -7,6 +8,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { diskFindings } from '../../../../coordinator/core/health/findings/disk-findings.ts';
 import { hashPlan } from '../../../../coordinator/core/plans/hash-plan.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster, DeclaredServer } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import { describeStep, type Step } from '../../../../shared/model/plan/step.ts';
@@ -137,7 +139,7 @@ test.each<[string, DeclaredCluster, Partial<SlotDisk>, number]>([
   const state = stateWith(cluster, over);
   const work = viewCluster(state, morning);
   expect(work.servers).toHaveLength(1);
-  expect(declaredWork(state, work)).toHaveLength(count);
+  expect(atOnce(declaredWork(state, work))).toHaveLength(count);
 });
 
 test.each<[string, Partial<SlotDisk>, StateSpec['rest'], string, RegExp]>([
@@ -202,9 +204,8 @@ test('a volume that is declared together with its disks is placed when they are 
   const volume = { name: 'vol1' as VolumeName, type: 'distribute', subvolumes: 1, tags: [], options: {} };
   const waitsFor = (servers: ClusterSpec['servers'], name: string) => {
     const cluster = { ...withDisks([disk(name)]), volumes: [volume] };
-    const { pieces, problems } = previewDeclared(
-      buildState({ servers, volumes: {} }, declaring(cluster)),
-      morning,
+    const { pieces, problems } = atOnce(
+      previewDeclared(buildState({ servers, volumes: {} }, declaring(cluster)), morning),
     );
     expect(problems).toEqual([]);
     return pieces.find(({ subject }) => subject === 'vol1')?.waitsFor;

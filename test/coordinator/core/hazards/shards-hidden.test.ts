@@ -1,4 +1,5 @@
 // Mortar adds no mounts of directories to sharded volumes, and keeps the existing ones.
+
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { changeShares, type ShareChange } from '../../../../coordinator/core/declared/change-shares.ts';
@@ -7,6 +8,7 @@ import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts
 import { shareSteps } from '../../../../coordinator/core/goals/set-shares-goal.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import { whyNotMountOption } from '../../../../shared/model/declared/mount-rules.ts';
 import {
   alikeServers,
@@ -125,7 +127,7 @@ describe('a new sharded volume', () => {
     ],
     ['neither', declared('replica 3 sharded'), []],
   ])('is declared with %s', (_, state, problems) => {
-    expect(previewDeclared(state, morning).problems).toMatchObject(problems);
+    expect(atOnce(previewDeclared(state, morning)).problems).toMatchObject(problems);
   });
 
   test('is not created on request for the shares of an earlier volume', () => {

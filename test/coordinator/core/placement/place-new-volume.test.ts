@@ -1,9 +1,11 @@
 // New volumes go to empty disks before those of other volumes, and each plan that makes volumes share a disk says so.
+
 import { expect, test } from 'vitest';
 import { previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
 import { previewRequest } from '../../../../coordinator/core/goals/goal-rules.ts';
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredVolume } from '../../../../shared/model/declared/declared-volumes.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
@@ -38,7 +40,7 @@ function create(cluster: ClusterSpec, ...sizes: (number | null)[]) {
   );
   const addresses = Object.keys(cluster.servers).map((name, at) => [name, `10.0.0.${at + 1}`]);
   const declared = { ...declare(Object.fromEntries(addresses)), volumes };
-  return previewDeclared(buildState(cluster, declaring(declared)), morning).pieces;
+  return atOnce(previewDeclared(buildState(cluster, declaring(declared)), morning)).pieces;
 }
 
 function disksOf(plan: Plan | null | undefined): string[] {

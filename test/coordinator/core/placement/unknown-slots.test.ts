@@ -1,4 +1,5 @@
 // A server whose slots are unknown may have free ones. Mortar neither buys disks instead, nor places bricks as if its zone did not exist.
+
 import { describe, expect, test } from 'vitest';
 import { exportCluster } from '../../../../coordinator/core/declared/export-cluster.ts';
 import { consentsIn, previewDeclared } from '../../../../coordinator/core/declared/preview-declared.ts';
@@ -7,6 +8,7 @@ import { proposePlan } from '../../../../coordinator/core/plans/propose-plan.ts'
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import { present } from '../../../../shared/lib/assert.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import { hourMs } from '../../../../shared/lib/time.ts';
 import type { AbsolutePath, ServerName, VolumeName } from '../../../../shared/model/names.ts';
 import type { PlanRequest } from '../../../../shared/model/plan/goal.ts';
@@ -111,7 +113,7 @@ test.each([
 ] as const)('a declared volume waits for the section %s, %s a disk provider', (section, _, supply) => {
   const { rest, ...spec } = declaringVolume({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' });
   const state = buildState(twoServers, { ...spec, rest: { ...rest, ...supply }, change: without(section) });
-  const { problems, pieces } = previewDeclared(state, morning);
+  const { problems, pieces } = atOnce(previewDeclared(state, morning));
   expect(problems).toEqual([]);
   expect(pieces.at(-1)?.disks).toBeUndefined();
   expect(pieces.at(-1)?.waitsFor.join()).toContain('gluster2');
@@ -121,7 +123,7 @@ test('an approved volume with tags waits for its slots, and is not cancelled', (
   const pool = { servers: alikeServers(2, { b1: { tags: ['ssd'] } }), volumes: {} };
   const volume = { name: vol2, type: 'replica 2', subvolumes: 1, tags: ['ssd'], options: {} };
   const declared = { ...declare({ gluster1: '10.0.0.1', gluster2: '10.0.0.2' }), volumes: [volume] };
-  const shown = previewDeclared(buildState(pool, declaring(declared)), morning);
+  const shown = atOnce(previewDeclared(buildState(pool, declaring(declared)), morning));
   const plan = present(shown.pieces[0]?.plan, 'the plan');
   const { change, rest } = declaring(declared, 0, consentsIn(shown));
   const statusAfter = (more: (report: Report) => Report) => {

@@ -1,4 +1,5 @@
 // Probes, findings, gates, the maintenance check and the export follow the hosts that GlusterFS uses.
+
 import { describe, expect, test } from 'vitest';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { declaredWork } from '../../../../coordinator/core/declared/declared-work.ts';
@@ -11,6 +12,7 @@ import { makeRoster } from '../../../../coordinator/core/pool/mesh/make-roster.t
 import { poolOf } from '../../../../coordinator/core/pool/pool.ts';
 import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import { declarationProblems } from '../../../../shared/model/declared/declaration-problems.ts';
 import { storageHostOf } from '../../../../shared/model/declared/storage-network.ts';
 import { morning, onServer } from '../../../support/clusters/cluster-builder.ts';
@@ -74,7 +76,7 @@ describe.each(Object.keys(networkLayouts) as NetworkLayout[])('a pool with %s', 
     expect([
       ...omissions,
       ...declarationProblems(cluster),
-      ...declaredWork(declared, viewOf(declared)),
+      ...atOnce(declaredWork(declared, viewOf(declared))),
     ]).toEqual([]);
   });
 
