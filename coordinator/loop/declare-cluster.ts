@@ -110,7 +110,7 @@ export function createDeclaring({ live, clock, commit }: RequestEdges & { readon
     const changes = [
       ...compareDeclarations(withOwnSettings(state, view, cluster).declared, cluster, view.volumes),
       ...[...ofPolicies.changes, ...ofShares.changes, ...shutOut.changes],
-      ...newOwnHosts(state, after, view),
+      ...(yield* newOwnHosts(state, after, view)),
     ];
     const obstacles = [
       ...undeclaredAddresses(cluster, view).filter(

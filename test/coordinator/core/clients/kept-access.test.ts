@@ -9,6 +9,7 @@ import { newOwnHosts } from '../../../../coordinator/core/declared/new-own-hosts
 import { previewShare } from '../../../../coordinator/core/declared/preview-share.ts';
 import type { Preview } from '../../../../coordinator/core/plans/goal-rule.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
+import { atOnce } from '../../../../shared/lib/in-parts.ts';
 import type { DeclaredCluster } from '../../../../shared/model/declared/declared-cluster.ts';
 import type { VolumeName } from '../../../../shared/model/names.ts';
 import { morning } from '../../../support/clusters/cluster-builder.ts';
@@ -87,7 +88,9 @@ describe('a list that Mortar keeps', () => {
     const previewed = () => {
       const state = world.state();
       const after = { ...state, declaration: { cluster: declaredFilms(), changedAt: 0 } };
-      return newOwnHosts(state, after, viewCluster(state, world.pool.now)).map(({ sentence }) => sentence);
+      return atOnce(newOwnHosts(state, after, viewCluster(state, world.pool.now))).map(
+        ({ sentence }) => sentence,
+      );
     };
     expect(previewed()).toEqual(
       [1, 2, 3].map((n) => `gluster${n} is added to auth.allow of films as 10.0.0.${n}`),
