@@ -34,8 +34,6 @@ const { rests } = unaskedTable['mend-brick'];
 export function dueCrashChores(state: State, cluster: Cluster, chores: Chores): ChoreStep[] {
   return crashedSets(cluster).flatMap((set): ChoreStep[] => {
     if (whyNotMendable(cluster, set) !== null || !mayHeal(state, set)) return [];
-    // That repair may keep the copy of a crashed brick.
-    if (awaitsHeal(set) && openPlansFor(state, set.volume.volume).some(isRepairing)) return [];
     // One at a time, because each reads all others.
     const own = set.crashed.find(isFenced) ?? (isMended(set) && !isHealed(set) ? set.crashed[0] : undefined);
     const { problem } = own?.member.seen?.mending ?? {};
@@ -65,8 +63,10 @@ export function whyOnlyProposed(state: State, crashed: CrashedSet): string | nul
     return 'the heal is untested for this type of volume';
   const overflow = whyMayOverflow(crashed);
   if (overflow !== null) return overflow;
-  // A survivor may have the wrong copy.
-  const differed = differencesOf(state, volume).some(({ subvolume }) => subvolume === set);
+  // A survivor may have the wrong copy. A repair of differences may keep that of the crashed brick, and waits for its start.
+  const differed =
+    differencesOf(state, volume).some(({ subvolume }) => subvolume === set) ||
+    (awaitsHeal(crashed) && openPlansFor(state, volume.volume).some(isRepairing));
   return differed ? 'the copies differed before' : null;
 }
 

@@ -1,5 +1,6 @@
 // What follows from the report of a crash: the finding, closed gates, the repair of a fenced brick, a proposal, and the end.
 import { describe, expect, test } from 'vitest';
+import { dueCrashChores } from '../../../../coordinator/core/chores/heal-crashes.ts';
 import type { State } from '../../../../coordinator/core/cluster/state.ts';
 import { closedReplacementGates } from '../../../../coordinator/core/gates/replacement-gates.ts';
 import { closedGates } from '../../../../coordinator/core/gates/volume-gates.ts';
@@ -8,6 +9,7 @@ import { reconcile } from '../../../../coordinator/core/reconcile.ts';
 import { findBrick } from '../../../../coordinator/core/redundancy/brick-in-set.ts';
 import { viewCluster } from '../../../../coordinator/core/view/view-cluster.ts';
 import type { Report } from '../../../../shared/model/report/report.ts';
+import { volumeIdOf } from '../../../support/clusters/build-gluster.ts';
 import {
   alikeServers,
   autoPolicy,
@@ -82,6 +84,32 @@ describe('a crash', () => {
     const { severity, sentence, remedy, command } = findingOf(state)!;
     expect(severity).toBe('warning');
     expect(`${sentence} ${remedy} ${command}`).toMatch(words);
+  });
+
+  test('waits for an approval, and not for the end of a repair of differences, which needs the brick', () => {
+    const goal = {
+      kind: 'repair',
+      code: 'copies-differ',
+      subject: 'vol1',
+      volume: 'vol1',
+      volumeId: volumeIdOf('vol1'),
+    };
+    const record = {
+      plan: { id: 'repair', goal, steps: [] },
+      status: 'running',
+      steps: [{ status: 'waiting' }],
+      endedAt: null,
+    };
+    const dueWith = (change: Change) => {
+      const state = stateWith('replica', [change]);
+      return dueCrashChores(
+        { ...state, plans: new Map([['repair', record]]) as never },
+        viewCluster(state, morning),
+        new Map(),
+      );
+    };
+    expect(dueWith(fenced)).toEqual([]);
+    expect(dueWith(fencedOn('gluster1', { isApproved: true }))).toMatchObject([{ kind: 'mend-brick' }]);
   });
 
   test('has a window that holds by the slowest clock', () => {
