@@ -18,6 +18,9 @@ export const versionHeaders = Type.Object({
   ),
 });
 
+/** For an object that has no response of its own, and so no ETag. */
+export const Version = Type.Optional(Type.String({ description: 'For the If-Match header of its change' }));
+
 /** Returns `value` and sets its version in the ETag header. `versioned` replaces `value` if the response does not contain all of it. */
 export function withVersion<T>(reply: Pick<FastifyReply, 'header'>, value: T, versioned: unknown = value): T {
   void reply.header('etag', versionOf(versioned));
@@ -44,6 +47,6 @@ export function requireVersion(
   throw new MortarError('conflict', `${name} was changed since it was read: read it again, and change that`);
 }
 
-function versionOf(value: unknown): string {
+export function versionOf(value: unknown): string {
   return `"${sha256Hex(canonicalJson(value)).slice(0, 16)}"`;
 }

@@ -11,7 +11,7 @@ import { serverIn } from '../../core/health/trouble-by-server.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { foundBy, refuseMisspeltSubject } from '../known-names.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
-import { requireVersion, versionHeaders } from '../versions.ts';
+import { requireVersion, Version, versionHeaders, versionOf, withVersion } from '../versions.ts';
 import { findingKey } from '../views/health-view.ts';
 import { Page, pageQuery, paginate, passes } from '../views/page.ts';
 
@@ -29,6 +29,8 @@ const params = Strict({ code: Code });
 export function addFindingRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'health');
   const { muting } = coordination;
+  const muteOf = (code: string, subject: string | null) =>
+    muting.mutes().find((each) => each.code === code && each.subject === subject);
 
   return [
     routes.get('/v1/findings', {
@@ -71,8 +73,11 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
       operationId: 'listMutes',
       role: 'viewer',
       summary: 'List mutes, including those without a current finding',
-      response: { 200: Type.Object({ items: Type.Array(Mute) }) },
-      handler: () => ({ items: muting.mutes() }),
+      response: {
+        200: Type.Object({ items: Type.Array(Type.Object({ ...Mute.properties, version: Version })) }),
+      },
+      handler: (_, reply) =>
+        withVersion(reply, { items: muting.mutes().map((mute) => ({ ...mute, version: versionOf(mute) })) }),
     }),
 
     routes.post('/v1/findings/:code/mute', {
@@ -97,10 +102,7 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
         const { subject = null, reason = null, forMs } = request.body;
         if (subject !== null)
           refuseMisspeltSubject(request, coordination.current(), request.params.code, subject);
-        const known = muting
-          .mutes()
-          .find((each) => each.code === request.params.code && each.subject === subject);
-        requireVersion(request, known, 'this mute');
+        requireVersion(request, muteOf(request.params.code, subject), 'this mute');
         return muting.mute({ code: request.params.code, subject, reason, forMs }, askerOf(request));
       },
     }),
@@ -111,12 +113,13 @@ export function addFindingRoutes(api: Api, coordination: Coordination) {
       summary: 'Remove a mute: for one subject, or for all findings with the code',
       params,
       querystring: Strict({ subject: Type.Optional(Subject) }),
+      headers: versionHeaders,
       response: { 200: Mute },
-      handler: (request) =>
-        muting.unmute(
-          { code: request.params.code, subject: request.query.subject ?? null },
-          askerOf(request),
-        ),
+      handler(request) {
+        const [code, subject] = [request.params.code, request.query.subject ?? null];
+        requireVersion(request, muteOf(code, subject), 'this mute');
+        return muting.unmute({ code, subject }, askerOf(request));
+      },
     }),
   ];
 }

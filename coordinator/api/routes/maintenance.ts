@@ -8,6 +8,7 @@ import { ServerName } from '../../../shared/model/names.ts';
 import { Nullable, Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
 import { MaintenanceView, OutageView, viewMaintenance, viewOutage } from '../views/maintenance-view.ts';
 import { findServer } from './servers.ts';
 
@@ -20,6 +21,12 @@ const { limitMs, reason, allowOutage, allowLockLoss } = Maintenance.properties;
 export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
   const routes = routesOf(api, 'servers');
   const present = () => ({ maintenance: viewMaintenance(coordination.current()) });
+
+  /** Its progress is not part of the version. */
+  function versioned(): object | undefined {
+    const { maintenance } = coordination.current().state.intent;
+    return maintenance && [maintenance.server, maintenance.startedAt];
+  }
 
   return [
     routes.get('/v1/servers/:name/outage', {
@@ -41,7 +48,7 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
       summary: 'Get the current maintenance and what it waits for; null if there is none',
       response: { 200: Answer },
       isShared: true,
-      handler: present,
+      handler: (_, reply) => withVersion(reply, present(), versioned()),
     }),
 
     routes.post('/v1/maintenance', {
@@ -102,9 +109,11 @@ export function addMaintenanceRoutes(api: Api, coordination: Coordination) {
       operationId: 'endMaintenance',
       role: 'operator',
       summary: 'End the maintenance now, including that of the remaining servers',
+      headers: versionHeaders,
       body: Strict({}),
       response: { 200: Answer },
       handler(request) {
+        requireVersion(request, versioned(), 'the maintenance');
         coordination.endMaintenance(askerOf(request));
         return present();
       },

@@ -18,7 +18,7 @@ import {
   withoutSecrets,
 } from '../../notify/target-settings.ts';
 import { type Access, type Api, routesOf } from '../typed-instance.ts';
-import { requireVersion, versionHeaders, withVersion } from '../versions.ts';
+import { requireVersion, versionHeaders, versionOf, withVersion } from '../versions.ts';
 import { ListedTarget, listTarget } from '../views/notification-view.ts';
 
 const params = Strict({
@@ -37,10 +37,6 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination,
     requireVersion(request, versioned(notifications.own().get(name)), `the target ${name}`);
   }
 
-  function isOwn(name: string): boolean {
-    return notifications.own().has(name);
-  }
-
   function find(name: string): TargetSettings {
     const settings = notifications.own().get(name);
     if (settings !== undefined) return settings;
@@ -56,9 +52,13 @@ export function addNotificationRoutes(api: Api, { notifications }: Coordination,
       role: 'viewer',
       summary: 'List notification targets and their delivery status',
       response: { 200: Type.Object({ items: Type.Array(ListedTarget) }) },
-      handler: () => ({
-        items: notifications.targets().map((one) => listTarget(one, isOwn(one.name))),
-      }),
+      handler(_, reply) {
+        const items = notifications.targets().map((one) => {
+          const own = versioned(notifications.own().get(one.name));
+          return { ...listTarget(one, own !== undefined), ...(own && { version: versionOf(own) }) };
+        });
+        return withVersion(reply, { items });
+      },
     }),
 
     routes.get('/v1/notifications/:name', {

@@ -9,6 +9,7 @@ import { cutsOffClients, type PlanRequest, volumesOf } from '../../../shared/mod
 import { isUnderWay, Plan, type PlanRecord, type PlanStatus } from '../../../shared/model/plan/plan.ts';
 import { finerStatuses, planStatuses } from '../../../shared/model/plan/plan-statuses.ts';
 import { OneOf, Strict } from '../../../shared/model/schema.ts';
+import { volumeByName } from '../../core/cluster/cluster.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import type { PlanAnswer } from '../../loop/plan-requests.ts';
 import { RefusedError } from '../errors.ts';
@@ -16,6 +17,7 @@ import { requireRole } from '../guard-access.ts';
 import { foundBy, noSuchPlan } from '../known-names.ts';
 import { readLog } from '../read-log.ts';
 import { type Api, askerOf, routesOf } from '../typed-instance.ts';
+import { requireVersion, versionHeaders, versionOf } from '../versions.ts';
 import { keyOfParts, Page, pageQuery, paginate } from '../views/page.ts';
 import {
   PlanRequestBody,
@@ -66,6 +68,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       summary:
         'Preview a plan that expands, shrinks, rebalances, starts, stops or deletes the volume, sets its options, or replaces a brick, with a reason for every slot. The plan is created only if `propose` is true',
       params: Strict({ name: VolumeName }),
+      headers: versionHeaders,
       body: PlanRequestBody,
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,
@@ -82,6 +85,7 @@ export function addPlanRoutes(api: Api, coordination: Coordination) {
       summary:
         'Preview a plan that retires the server (moves its bricks and detaches it from the pool), prepares one of its declared disks, or enlarges or removes a disk that Mortar has created. The plan is created only if `propose` is true',
       params: Strict({ name: ServerName }),
+      headers: versionHeaders,
       body: ServerPlanRequestBody,
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,
@@ -179,7 +183,13 @@ export function answerRequest(
       throw new MortarError('bad-input', `confirm must be the name of the volume: ${wanted.volume}`);
   }
   const preview = coordination.preview(wanted);
-  if (request.isQuestion) return viewPreview(preview, null, coordination.current());
+  const current = coordination.current();
+  const volumes = (preview.plan === null ? [] : volumesOf(preview.plan.goal)).map(({ volume }) => {
+    const { id, status, bricks, options } = volumeByName(current.cluster, volume)?.volume ?? {};
+    return { id, status, options, bricks: bricks?.map(({ host, path }) => [host, path]) };
+  });
+  if (request.isQuestion) return { ...viewPreview(preview, null, current), version: versionOf(volumes) };
+  if (preview.plan !== null) requireVersion(request, volumes, 'the volume');
   const record = recordOf(coordination.propose(preview, askerOf(request)));
   void reply.code(201).header('location', `/v1/plans/${record.plan.id}`);
   return viewPreview(preview, record, coordination.current());

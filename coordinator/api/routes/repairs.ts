@@ -2,6 +2,7 @@
 import { Strict } from '../../../shared/model/schema.ts';
 import type { Coordination } from '../../loop/coordination.ts';
 import { type Api, routesOf } from '../typed-instance.ts';
+import { versionHeaders } from '../versions.ts';
 import { findingKey } from '../views/health-view.ts';
 import { Page, pageQuery, paginate } from '../views/page.ts';
 import { PreviewView } from '../views/plan-view.ts';
@@ -28,6 +29,7 @@ export function addRepairRoutes(api: Api, coordination: Coordination) {
       role: 'operator',
       summary: 'Preview a plan that repairs a finding. The plan is created only if `propose` is true',
       params: Strict({ code: Code }),
+      headers: versionHeaders,
       body: RepairRequestBody,
       response: { 200: PreviewView, 201: PreviewView },
       preValidation: coordination.renewReports,

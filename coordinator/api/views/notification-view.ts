@@ -2,6 +2,7 @@
 
 import { type Static, Type } from 'typebox';
 import { Notified } from '../../../shared/model/findings/notification.ts';
+import { Version } from '../versions.ts';
 import { Standing, standing } from './standing.ts';
 
 export type { ShownTarget, TargetChange } from '../../notify/target-settings.ts';
@@ -11,6 +12,7 @@ export const ListedTarget = Type.Object({
   standing: Standing,
   /** Whether it can be changed through the API. Targets in coordinator.toml can only be changed there. */
   isEditable: Type.Boolean(),
+  version: Version,
 });
 export type ListedTarget = Static<typeof ListedTarget>;
 

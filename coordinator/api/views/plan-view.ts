@@ -16,6 +16,7 @@ import { proposePlan } from '../../core/plans/propose-plan.ts';
 import { currentRisks, withCurrentRisks } from '../../core/plans/risks/find-risks.ts';
 import type { Current } from '../../loop/current.ts';
 import type { JournalPage } from '../../store/store.ts';
+import { Version } from '../versions.ts';
 import { JournalView, viewJournal } from './journal-view.ts';
 import { Amount, Count } from './page.ts';
 import { caveatsOf, describeEffect, planStanding, stepStanding } from './plan-standing.ts';
@@ -125,6 +126,8 @@ export const PreviewView = Type.Object({
   proposed: Nullable(PlanSummary),
   /** For a repair: what it has found, and what can be chosen. */
   guidance: Type.Optional(Guidance),
+  /** Of the volumes that the plan changes. */
+  version: Version,
 });
 export type PreviewView = Static<typeof PreviewView>;
 

@@ -16,6 +16,7 @@ async function serve() {
   return {
     send: ([method, url, payload = {}]: Request, headers = {}) =>
       api.inject({ method, url, payload, headers }),
+    get: async (url: string) => (await api.inject(url)).json(),
     read: async (url: string) => ({ 'if-match': (await api.inject(url)).headers.etag }),
   };
 }
@@ -66,4 +67,16 @@ test.each([
     expect((await send(mine, { 'if-match': version })).json().detail).toBe(
       `${name} was removed since it was read`,
     );
+});
+
+test('a mute is removed only in the version that was listed', async () => {
+  const { send, get } = await serve();
+  const path = '/v1/findings/brick-down/mute';
+  async function mute(reason: string) {
+    await send(['POST', path, { forMs: 60_000, reason }]);
+    return { 'if-match': (await get('/v1/mutes')).items[0].version };
+  }
+  const [old, present] = [await mute('one'), await mute('two')];
+  expect((await send(['DELETE', path], old)).statusCode).toBe(409);
+  expect((await send(['DELETE', path], present)).statusCode).toBe(200);
 });
