@@ -43,6 +43,7 @@ export const slowTests = {
     ['browser/scrub', 15, 'turn', 'volumes/scrub.tsx views/scrub-view.ts'],
     ['browser/screens', 180, 'turn', 'coordinator/dashboard/ api/views/'],
     ['browser/settings', 40, 'turn', 'components/cluster/ components/shares/ coordinator/notify/'],
+    ['browser/stale', 120, 'turn', 'dashboard/client/ components/forms/ components/servers/ api/versions'],
     ['browser/snapshots', 20, 'turn', 'snapshots.ts'],
     ['browser/take-pictures', 60, 'turn', 'documentation/pictures/'],
     ['browser/performance', 15, 'turn', 'components/load/ observe/load/'],

@@ -165,6 +165,20 @@ describe.skipIf(missingForBrowser() !== null).each(looks)('an operator %s', (_, 
     await page.getByText('approved by admin').first().waitFor();
   });
 
+  test('sees the retirement of a server on its page', async () => {
+    const servers = alikeServers(2, { b1: { freePercent: 60 }, b2: { freePercent: 90 }, b3: {} });
+    await serveInstead(
+      buildState({ servers, volumes: { films: { kind: 'distribute', bricks: ['gluster1:b1/films'] } } }),
+    );
+    const page = await open('#/servers/gluster2');
+    await press(page, 'Retire server …');
+    await press(page, 'Create plan');
+    await page.getByRole('heading', { level: 1, name: 'retire gluster2' }).waitFor();
+    await page.goBack();
+    await page.getByRole('link', { name: 'retire gluster2' }).waitFor();
+    expect(await page.getByRole('button', { name: 'Retire server …' }).count()).toBe(0);
+  });
+
   test('creates a share with NFS, and sees why clients cannot use that yet', async () => {
     const page = await open('#/shares');
     await press(page, 'Create share');

@@ -69,6 +69,23 @@ export async function change<M extends ChangeMethod, Path extends PathOf<M>>(
   return jsonIn(response);
 }
 
+/** Requests a preview. Without a response, it is still certain that nothing has changed. */
+export function askPreview<Path extends PathOf<'POST'>>(
+  ...request: [
+    path: Path,
+    body: NoInfer<BodyOf<'POST', Path>>,
+    precondition?: Readonly<Record<string, string>>,
+  ]
+): Promise<AnswerOf<'POST', Path>> {
+  return change<'POST', Path>('POST', ...request).catch((error) => {
+    throw asRefusal(error).status === 0 ? new Refusal(silence) : error;
+  });
+}
+
+export function ifMatch(version: string | null | undefined): Readonly<Record<string, string>> {
+  return version ? { 'if-match': version } : {};
+}
+
 /** The connection may fail in the middle of a response. */
 function jsonIn<T>(response: Response): Promise<T> {
   return response.json().catch(() => Promise.reject(new Refusal(silence)));

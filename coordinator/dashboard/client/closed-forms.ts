@@ -1,12 +1,9 @@
 // The forms that have left the screen while they had edits, because their object was changed or removed. The frame shows what was typed.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { draftAt } from './drafts.ts';
 import { createRedraws } from './redraws.ts';
 import type { Form } from './use-form.ts';
 
 const closed = new Map<string, Form>();
-/** The keys of forms whose own request is running. Its effect may arrive before its response. */
-const sending = new Set<string>();
 const redraws = createRedraws();
 
 /** The redraw after a click or a link comes within this time. */
@@ -32,14 +29,7 @@ export function useWatchedForm(form: Form): void {
   }, [form.key]);
 }
 
-export function setSending({ key }: Form, isSending: boolean): void {
-  sending[isSending ? 'add' : 'delete'](key);
-  redraws.redraw();
-}
-
 export function useClosedForms(): Form[] {
   redraws.use();
-  return [...closed.values()].filter(
-    ({ key }) => !sending.has(key) && Object.keys(draftAt(key)?.edits ?? {}).length > 0,
-  );
+  return [...closed.values()];
 }

@@ -12,18 +12,23 @@ export interface Draft {
   readonly edits: Texts;
   /** The fields that are never stored. */
   readonly secrets: readonly string[];
+  /** The secrets that were typed before a reload, and not again since. */
+  readonly lost?: readonly string[];
   /** Whether a button has opened its form. Other drafts end with their last edit. */
   readonly isOpened: boolean;
 }
 
 const storageKey = 'mortar-drafts';
 const drafts = new Map<string, Draft>(JSON.parse(sessionStorage.getItem(storageKey) ?? '[]'));
+/** The keys of forms whose own request is running. Its effect may arrive before its response. */
+export const sending = new Set<string>();
 const redraws = createRedraws();
 
 addEventListener('pagehide', () => {
   const kept = [...drafts].map(([key, draft]) => {
     const edits = Object.entries(draft.edits).filter(([name]) => !draft.secrets.includes(name));
-    return [key, { ...draft, edits: Object.fromEntries(edits) }];
+    const lost = draft.secrets.filter((name) => name in draft.edits || draft.lost?.includes(name));
+    return [key, { ...draft, edits: Object.fromEntries(edits), lost }];
   });
   // A huge file may exceed the quota. Older drafts must not return in its place.
   sessionStorage.removeItem(storageKey);
@@ -38,6 +43,11 @@ export function draftAt(key: string): Draft | undefined {
 export function setDraft(key: string, draft: Draft | undefined): void {
   if (draft === undefined) drafts.delete(key);
   else drafts.set(key, draft);
+  redraws.redraw(key);
+}
+
+export function setSending(key: string, isSending: boolean): void {
+  sending[isSending ? 'add' : 'delete'](key);
   redraws.redraw(key);
 }
 

@@ -28,14 +28,21 @@ const words = /"[^"]*"|(?<![\w./=-])(?:--)?[a-z][\w.[\]-]*[\w\]](?![\w=/])/gi;
 const wrapping = /^(?:create|change|defaults|disks|email|webhook|volumes)(?=[.[])|\.\d+|\[\d+\]/g;
 
 /** `typed` has the fields that the user has changed. A sentence about several fields stands at one of these. */
-export function placeProblems(sentences: readonly string[], fields: Fields, typed: Typed): Problems {
+export function placeProblems(
+  sentences: readonly string[],
+  fields: Fields,
+  typed: Typed,
+  values = typed,
+): Problems {
   const at: Record<string, string> = {};
   const rest: string[] = [];
   for (const sentence of sentences.flatMap((each) => splitAtKeys(each, fields))) {
     const { text, named } = inLabels(sentence, fields);
-    const name = named.find((each) => each in typed) ?? named[0] ?? fieldQuotedIn(sentence, fields, typed);
+    const name =
+      named.find((each) => each in typed) ?? named[0] ?? fieldQuotedIn(sentence, fields, typed, values);
     if (name === undefined) rest.push(text);
-    else at[name] = name in at ? `${at[name]}; ${text}` : text;
+    // Each entry of a list may have the same problem.
+    else if (!at[name]?.includes(text)) at[name] = name in at ? `${at[name]}; ${text}` : text;
   }
   return { at, rest };
 }
@@ -70,7 +77,7 @@ function splitAtKeys(sentence: string, fields: Fields): string[] {
 }
 
 /** The only field whose text, or an entry of its list, is repeated in `sentence`. It does not depend on the wording. */
-function fieldQuotedIn(sentence: string, fields: Fields, typed: Typed): string | undefined {
+function fieldQuotedIn(sentence: string, fields: Fields, typed: Typed, values: Typed): string | undefined {
   const spaced = ` ${sentence.replace(/[,;:.)]+(?= |$)|"/g, ' ')} `;
   const isRepeated = (entry: string): boolean => entry !== '' && spaced.includes(` ${entry} `);
   const quoted = Object.keys(fields).filter(
@@ -78,7 +85,11 @@ function fieldQuotedIn(sentence: string, fields: Fields, typed: Typed): string |
       fields[each]?.choices === undefined &&
       typed[each]?.split(',').some((entry) => isRepeated(entry.trim())),
   );
-  // A sentence about another field also names its object.
-  const [name, ...others] = quoted.length > 1 ? quoted.filter((each) => each !== 'name') : quoted;
+  // A sentence about another field also names its object. Choices without texts are names, such as those of volumes.
+  const chosen = Object.keys(fields).filter(
+    (each) => Array.isArray(fields[each]?.choices) && isRepeated(values[each] ?? ''),
+  );
+  const [name, ...others] =
+    [quoted.filter((each) => each !== 'name'), chosen].find((each) => each.length > 0) ?? quoted;
   return others.length === 0 ? name : undefined;
 }

@@ -66,30 +66,28 @@ export function useAnswer<T>({ path, topics, restMs = 0, slowTopics }: Question<
   const [answer, setAnswer] = useState<Answer<T>>(() => recallAtOnce<T>(path, changes) ?? nothingYet);
 
   useEffect(() => {
-    let asking: Promise<void> | null = null;
-    let isAskedAgain = false;
+    let last = Promise.resolve();
+    let isQueued = false;
     let isOver = false;
     let askedAt = 0;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const askUntilCurrent = async (): Promise<void> => {
-      while (isAskedAgain && !isOver) {
-        isAskedAgain = false;
-        askedAt = Date.now();
-        const next = await askOnce<T>(path);
-        if (isOver) return;
-        setAnswer(next);
-        note(askNow, next);
-        if (isAskedAgain || !mayPass(next.refusal)) continue;
-        askedAt = 0;
-        askIn(retryMs);
-      }
-      asking = null;
+    const askInTurn = async (): Promise<void> => {
+      isQueued = false;
+      if (isOver) return;
+      askedAt = Date.now();
+      const next = await askOnce<T>(path);
+      if (isOver) return;
+      setAnswer(next);
+      note(askNow, next);
+      if (isQueued || !mayPass(next.refusal)) return;
+      askedAt = 0;
+      askIn(retryMs);
     };
+    // One request at a time, so slow responses do not pile up. A caller waits only for the next one, because events may never cease.
     const askNow = (): Promise<void> => {
-      isAskedAgain = true;
-      // One request at a time, so slow responses do not pile up.
-      asking ??= askUntilCurrent();
-      return asking;
+      if (!isQueued) last = last.then(askInTurn);
+      isQueued = true;
+      return last;
     };
     const askIn = (waitMs: number): void => {
       clearTimeout(timer);

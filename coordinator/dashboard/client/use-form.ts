@@ -1,6 +1,7 @@
 // The state of every form: its draft, the precondition of its request, and the problems of its fields.
 import { useId, useRef, useState } from 'preact/hooks';
-import { type Draft, draftAt, setDraft, type Texts, useDraft } from './drafts.ts';
+import { ifMatch } from './client.ts';
+import { type Draft, draftAt, sending, setDraft, type Texts, useDraft } from './drafts.ts';
 import { type Labelled, noProblems, type Problems, placeProblems } from './field-problems.ts';
 import { renewVersions } from './use-answer.ts';
 
@@ -36,7 +37,8 @@ export interface Form<Name extends string = string> {
   readonly edits: Partial<Texts<Name>>;
   /** Whether it was opened or edited. */
   readonly isOpen: boolean;
-  /** What others have changed since the draft began, one sentence each. Null if the draft is current. */
+  readonly isSending: boolean;
+  /** What others have changed since the draft began, one sentence each. Null if the draft is current, or the change may be its own. */
   readonly missed: readonly string[] | null;
   /** The precondition of its request. */
   readonly headers: Texts;
@@ -50,7 +52,7 @@ export interface Form<Name extends string = string> {
   finish(): Promise<void>;
   /** Shows why the draft is refused. The result of a preview does not replace that of a request, which knows more. */
   refuse(sentences: readonly string[], isPreview?: boolean): void;
-  /** Shows the required fields that are empty. Returns whether there are none. */
+  /** Shows the required fields that are empty, and lost secrets. Returns whether there are none. */
   check(): boolean;
 }
 
@@ -78,11 +80,16 @@ export function useForm<Name extends string>(
   const isBehind = read !== version && (!isPart || changed.length > 0);
   const values = { ...now, ...draft?.base, ...draft?.edits } as Texts<Name>;
   const edits = (draft?.edits ?? {}) as Partial<Texts<Name>>;
-  const sent = isBehind ? read : version;
+  const isSending = sending.has(key);
+  const lost = names.filter((name) => draft?.lost?.includes(name) && !fields[name].isHidden);
+  const again = lost.map((name) => [
+    name,
+    `${fields[name].label} was not kept at the reload: enter it again`,
+  ]);
 
   function keep(next: Draft): void {
     const differing = Object.entries(next.edits).filter(([name, text]) => text !== next.base[name]);
-    const isOver = differing.length === 0 && !next.isOpened;
+    const isOver = differing.length === 0 && !next.isOpened && !next.lost?.length;
     setDraft(key, isOver ? undefined : { ...next, edits: Object.fromEntries(differing) });
   }
 
@@ -98,12 +105,13 @@ export function useForm<Name extends string>(
     values,
     edits,
     isOpen: draft !== undefined,
+    isSending,
     missed:
-      isBehind && version !== null
+      isBehind && version !== null && !isSending
         ? changed.map((name) => `${fields[name].label}: now ${now[name] || 'none'}`)
         : null,
-    headers: isNew ? { 'if-none-match': '*' } : sent === null ? {} : { 'if-match': sent },
-    problems,
+    headers: isNew ? { 'if-none-match': '*' } : ifMatch(isBehind ? read : version),
+    problems: { ...problems, at: { ...problems.at, ...Object.fromEntries(again) } },
     open() {
       keep(draftAt(key) ?? { ...blank, isOpened: true });
       // After the redraw. The focus also brings the form into view.
@@ -114,7 +122,8 @@ export function useForm<Name extends string>(
     },
     set(name, text) {
       const before = draftAt(key) ?? blank;
-      keep({ ...before, edits: { ...before.edits, [name]: text } });
+      const others = before.lost?.filter((each) => each !== name) ?? [];
+      keep({ ...before, edits: { ...before.edits, [name]: text }, lost: others });
       setProblems(({ at: { [name]: _, ...others } }) => ({ at: others, rest: [] }));
     },
     catchUp() {
@@ -133,14 +142,15 @@ export function useForm<Name extends string>(
     },
     refuse(sentences, isPreview = false) {
       const shown = Object.entries<Field>(fields).filter(([, { isHidden }]) => !isHidden);
-      const placed = { ...placeProblems(sentences, Object.fromEntries(shown), edits), isFinal: !isPreview };
+      const isFinal = !isPreview && sentences.length > 0;
+      const placed = { ...placeProblems(sentences, Object.fromEntries(shown), edits, values), isFinal };
       setProblems((before) => (isPreview && before.isFinal ? before : placed));
     },
     check() {
       const missing = names.filter((name) => fields[name].isRequired && values[name].trim() === '');
       const at = Object.fromEntries(missing.map((name) => [name, `${fields[name].label} is missing`]));
       setProblems({ at, rest: [] });
-      return missing.length === 0;
+      return missing.length + lost.length === 0;
     },
   };
 }

@@ -1,6 +1,7 @@
 // The freeze: suspends all changes to the cluster, and a banner for as long as it lasts.
 import type { ClusterIntent } from '../../../shared/model/policy/cluster-intent.ts';
 import { useMay } from '../client/caller.ts';
+import { read } from '../client/client.ts';
 import { questions } from '../client/questions.ts';
 import { useAnswer } from '../client/use-answer.ts';
 import { useForm } from '../client/use-form.ts';
@@ -35,11 +36,24 @@ export function FreezeButton() {
 }
 
 export function FreezeBanner() {
-  const { value } = useAnswer(questions.cluster());
-  return value?.isFrozen ? <Frozen intent={value} /> : null;
+  const { value, version } = useAnswer(questions.cluster());
+  return value?.isFrozen ? <Frozen intent={value} version={version} /> : null;
 }
 
-function Frozen({ intent: { freezeReason, changedAt } }: { intent: ClusterIntent }) {
+function Frozen({
+  intent: { freezeReason, changedAt },
+  version,
+}: {
+  intent: ClusterIntent;
+  version: string | null;
+}) {
+  /** The version also covers the default policy, whose change does not matter here. */
+  async function versionOfFreeze(): Promise<string | null> {
+    const now = await read(questions.cluster());
+    return now.value.changedAt === changedAt && now.value.freezeReason === freezeReason
+      ? now.version
+      : version;
+  }
   return (
     <div class="banner frozen" role="status">
       <p>
@@ -53,7 +67,7 @@ function Frozen({ intent: { freezeReason, changedAt } }: { intent: ClusterIntent
         )}
         . No plan runs until changes resume.
       </p>
-      <Action method="PATCH" path="/v1/cluster" body={{ isFrozen: false }}>
+      <Action method="PATCH" path="/v1/cluster" body={{ isFrozen: false }} version={versionOfFreeze}>
         Resume changes
       </Action>
     </div>

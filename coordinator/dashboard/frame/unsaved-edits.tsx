@@ -1,6 +1,6 @@
 // Shows what was typed into forms that have disappeared, until the user discards it or the form returns.
 import { useClosedForms } from '../client/closed-forms.ts';
-import { useDraft } from '../client/drafts.ts';
+import { sending, useDraft } from '../client/drafts.ts';
 import type { Form } from '../client/use-form.ts';
 import { CloseButton } from '../components/forms/form.tsx';
 
@@ -10,7 +10,7 @@ export function UnsavedEdits() {
 
 function Unsaved({ form }: { form: Form }) {
   const draft = useDraft(form.key);
-  if (draft === undefined) return null;
+  if (draft === undefined || sending.has(form.key) || Object.keys(draft.edits).length === 0) return null;
   return (
     <div class="banner">
       <p>

@@ -1,6 +1,6 @@
 // All findings, most severe first, and the mutes.
 
-import type { Mute } from '../../../shared/model/findings/mute.ts';
+import type { ItemOf } from '../../api/contract.ts';
 import { findingFields, muteFields } from '../../columns/findings.ts';
 import { cardKeyOf } from '../client/problems.ts';
 import { questions } from '../client/questions.ts';
@@ -62,7 +62,7 @@ export function FindingsScreen() {
   );
 }
 
-function MuteTable({ mutes }: { mutes: readonly Mute[] }) {
+function MuteTable({ mutes }: { mutes: readonly ItemOf<'/v1/mutes'>[] }) {
   return (
     <Table
       caption="Muted findings"
@@ -71,9 +71,10 @@ function MuteTable({ mutes }: { mutes: readonly Mute[] }) {
       keyOf={({ code, subject }) => `${code} ${subject}`}
       fields={muteFields}
       onPhone={['subject', 'expires']}
-      action={({ code, subject }) => (
+      action={({ code, subject, version }) => (
         <Action
           method="DELETE"
+          version={version}
           path={`/v1/findings/${code}/mute?${new URLSearchParams(subject === null ? {} : { subject })}`}
         >
           Unmute

@@ -55,9 +55,9 @@ function Targets({ targets, onEdit }: Props) {
       fields={targetFields}
       looks={{ 'failing-since': false, error: false }}
       isExplained
-      action={({ name, isEditable }) => (
+      action={({ name, isEditable, version }) => (
         <span class="action">
-          <Test name={name} />
+          <Test key={version} name={name} />
           {isEditable && onEdit !== null && (
             <>
               <button type="button" onClick={() => onEdit(name)}>
@@ -67,6 +67,7 @@ function Targets({ targets, onEdit }: Props) {
                 label="Remove"
                 path={`/v1/notifications/${name}`}
                 needs="admin"
+                version={version}
                 question={`Remove ${name}?`}
               />
             </>
@@ -78,6 +79,7 @@ function Targets({ targets, onEdit }: Props) {
   );
 }
 
+/** Its result is that of one version of the target. */
 function Test({ name }: { name: string }) {
   const [result, setResult] = useState<Tested | null>(null);
   return (

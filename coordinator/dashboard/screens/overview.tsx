@@ -42,7 +42,11 @@ export function OverviewScreen() {
       {(value) => (
         <>
           <Status health={value} />
-          <ClusterFigures health={value} capacity={capacity.value} first={volumes.value?.items[0] ?? null} />
+          <ClusterFigures
+            health={value}
+            capacity={capacity.value}
+            first={volumes.value === null ? undefined : (volumes.value.items[0] ?? null)}
+          />
           <div class="columns">
             <div>
               <ActionRequired health={value} plans={open} />

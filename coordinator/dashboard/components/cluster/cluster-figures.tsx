@@ -2,18 +2,26 @@
 import type { CapacityView } from '../../../api/views/capacity-view.ts';
 import type { HealthView } from '../../../api/views/health-view.ts';
 import type { VolumeSummary } from '../../../api/views/volume-view.ts';
+import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
+import { useAnswer } from '../../client/use-answer.ts';
 import { Figures } from '../elements/figures.tsx';
-import { FullWhen, OutOf, Size } from '../elements/quantities.tsx';
+import { Ago, FullWhen, OutOf, Size } from '../elements/quantities.tsx';
 
 interface Props {
   readonly health: HealthView;
+  /** That of the chart, which is renewed less often. It is shown until the figures have their own. */
   readonly capacity: CapacityView | null;
-  /** The volume that will be full first. */
-  readonly first: VolumeSummary | null;
+  /** The volume that will be full first. Undefined while it loads. */
+  readonly first: VolumeSummary | null | undefined;
 }
 
-export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
+/** With more bricks, the sums take too long to follow every report, so they have an age. */
+const mostLiveBricks = 1_000;
+
+export function ClusterFigures({ health: { counts }, capacity: ofChart, first }: Props) {
+  const isLive = counts.bricks.total <= mostLiveBricks;
+  const capacity = useAnswer({ ...questions.capacity('1'), ...(isLive && { restMs: 0 }) }).value ?? ofChart;
   const { sizeBytes = null, usedBytes = null, bytesPerDay = null, emptySlots = null } = capacity ?? {};
   const { servers, bricks } = counts;
   return (
@@ -45,6 +53,12 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
                   , +<Size bytes={bytesPerDay.likely} /> a day
                 </>
               )}
+              {!isLive && capacity !== null && (
+                <>
+                  {' '}
+                  (<Ago at={capacity.asOf} />)
+                </>
+              )}
             </>
           ),
         },
@@ -52,7 +66,8 @@ export function ClusterFigures({ health: { counts }, capacity, first }: Props) {
           name: 'Time until a volume is full',
           value: <FullWhen fullAt={first?.outOfSpaceAt ?? null} isFull={first?.isFull === true} />,
           note:
-            first === null || (first.outOfSpaceAt === null && !first.isFull) ? (
+            first === undefined ? undefined : first === null ||
+              (first.outOfSpaceAt === null && !first.isFull) ? (
               'no forecast'
             ) : (
               <a href={linkTo('volumes', first.name)}>{first.name}</a>

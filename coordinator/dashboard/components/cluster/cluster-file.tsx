@@ -1,11 +1,11 @@
 // Applies a cluster.toml: choose or edit it, see its changes, confirm its removals, apply it.
 
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { decodeText } from '../../../../shared/lib/decode-text.ts';
 import { MortarError } from '../../../../shared/lib/errors.ts';
 import { describeTooLarge, inputLimits } from '../../../../shared/lib/input-limits.ts';
 import type { ClusterFileView, DeclarationPreviewView } from '../../../api/views/declaration-view.ts';
-import { ask, asRefusal, change, Refusal } from '../../client/client.ts';
+import { ask, askPreview, asRefusal, Refusal } from '../../client/client.ts';
 import { questions } from '../../client/questions.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { type Form, useForm } from '../../client/use-form.ts';
@@ -16,11 +16,17 @@ import { Checkboxes } from '../forms/controls.tsx';
 import { Control, FormFields } from '../forms/form.tsx';
 import { Risks } from '../plans/risks.tsx';
 
-interface Shown {
+interface Wanted {
   readonly text: string;
-  readonly answer: ClusterFileView | Refusal;
-  /** The removals that were confirmed for this preview. */
+  /** The confirmed removals. */
   readonly remove: readonly string[];
+}
+
+interface Shown {
+  readonly of: Wanted;
+  /** Of the declaration. */
+  readonly version: string | null;
+  readonly answer: ClusterFileView | Refusal;
 }
 
 const fields = {
@@ -30,8 +36,10 @@ const fields = {
 } as const;
 
 export function ClusterFile() {
-  const form = useForm('cluster file', fields, { version: useAnswer(questions.declared()).version });
+  const { version } = useAnswer(questions.declared());
+  const form = useForm('cluster file', fields, { version });
   const { isBusy, attempt } = useAttempt();
+  const [wanted, setWanted] = useState<Wanted | null>(null);
   const [shown, setShown] = useState<Shown | null>(null);
   const [result, setResult] = useState<{ text: string; sentence: string } | null>(null);
   const { text, loaded, earlier } = form.values;
@@ -48,18 +56,24 @@ export function ClusterFile() {
     }
   }
 
-  const look = (remove: readonly string[]) =>
+  // One request at a time, until the preview has all ticks and the present declaration.
+  const isDue = wanted?.text === text && (shown?.of !== wanted || shown.version !== version);
+  useEffect(() => {
+    if (!isDue || isBusy || form.isSending) return;
     void attempt(async () => {
-      setResult(null);
-      form.refuse([]);
-      setShown({
-        text,
-        remove,
-        answer: await change('POST', '/v1/cluster/file', { text, remove }).catch(asRefusal),
-      });
+      const answer = await askPreview('/v1/cluster/file', wanted).catch(asRefusal);
+      setShown({ of: wanted, version, answer });
     });
+  }, [isDue, isBusy, form.isSending]);
+
+  function look(remove: readonly string[]): void {
+    setResult(null);
+    form.refuse([]);
+    setWanted({ text, remove });
+  }
 
   function finish(): void {
+    setWanted(null);
     setShown(null);
     setResult({ text: '', sentence: 'Applied.' });
   }
@@ -100,25 +114,37 @@ export function ClusterFile() {
         </button>
         {result?.text === text && <span role="status">{result.sentence}</span>}
       </p>
-      {shown?.text === text && <Preview {...shown} form={form} onRemove={look} onDone={finish} />}
+      {shown?.of.text === text && (
+        <Preview
+          {...shown}
+          remove={wanted?.remove ?? []}
+          isDue={isDue}
+          form={form}
+          onRemove={look}
+          onDone={finish}
+        />
+      )}
     </FormFields>
   );
 }
 
 interface PreviewProps extends Shown {
+  /** The ticked removals, which the answer may not have yet. */
+  readonly remove: readonly string[];
+  readonly isDue: boolean;
   readonly form: Form;
   readonly onRemove: (remove: readonly string[]) => void;
   readonly onDone: () => void;
 }
 
-function Preview({ answer, remove, form, onRemove, onDone }: PreviewProps) {
+function Preview({ answer, of, remove, isDue, form, onRemove, onDone }: PreviewProps) {
   if (answer instanceof Refusal) return <Refusals of={answer.reasons} />;
   const { warning, cluster, preview } = answer;
   const body = { cluster, remove, shown: preview.hash };
   return (
     <article class="preview-card">
       {warning !== undefined && <p class="notice warning">{warning}</p>}
-      <DeclaredChanges preview={preview} remove={remove} onRemove={onRemove} />
+      <DeclaredChanges preview={preview} confirmed={of.remove} remove={remove} onRemove={onRemove} />
       <Risks of={preview.risks} />
       {isPossible(preview) && (
         <p class="actions">
@@ -127,6 +153,7 @@ function Preview({ answer, remove, form, onRemove, onDone }: PreviewProps) {
             path="/v1/cluster/declared"
             body={body}
             weight="main"
+            isDisabled={isDue}
             form={form}
             onDone={onDone}
           >
@@ -159,6 +186,8 @@ function messageOf(error: unknown): string {
 
 type ChangesProps = Partial<Pick<PreviewProps, 'remove' | 'onRemove'>> & {
   readonly preview: DeclarationPreviewView;
+  /** The removals that `preview` has as confirmed. */
+  readonly confirmed?: readonly string[];
 };
 
 const tones = { add: 'good', change: 'busy', remove: 'critical' } as const;
@@ -166,11 +195,12 @@ const tones = { add: 'good', change: 'busy', remove: 'critical' } as const;
 /** The changes of a declaration, the plans that start, what must be confirmed, and why it is refused. */
 export function DeclaredChanges({
   preview: { changes, work, refusals },
+  confirmed = [],
   remove = [],
   onRemove,
 }: ChangesProps) {
   const unconfirmed = refusals.flatMap(({ removal }) => (removal === undefined ? [] : [removal]));
-  const removals = [...remove, ...unconfirmed].sort();
+  const removals = [...confirmed, ...unconfirmed].sort();
   const reasons = refusals.filter(({ removal }) => removal === undefined);
   return (
     <>

@@ -3,9 +3,11 @@ import { useState } from 'preact/hooks';
 import { dayMs } from '../../../../shared/lib/time.ts';
 import { type AccessRole, accessRoles } from '../../../../shared/model/access-roles.ts';
 import type { NewTokenView } from '../../../api/views/token-view.ts';
+import { questions } from '../../client/questions.ts';
 import { useForm } from '../../client/use-form.ts';
 import { Action } from '../forms/action.tsx';
 import { FormFields } from '../forms/form.tsx';
+import { NewSecret } from '../forms/new-secret.tsx';
 
 const lifetimes: Readonly<Record<string, number>> = {
   '1 day': 1,
@@ -35,10 +37,14 @@ export function NewToken() {
       </FormFields>
       <p class="fine">viewer: read. operator: also change the cluster. admin: also manage access.</p>
       {made !== null && (
-        <div class="made">
+        <NewSecret
+          key={made.id}
+          question={questions.tokens()}
+          isIn={({ items }) => items.some(({ id }) => id === made.id)}
+        >
           <p>Token for {made.name}. Copy it now: it is not shown again.</p>
           <pre>{made.text}</pre>
-        </div>
+        </NewSecret>
       )}
     </>
   );

@@ -25,7 +25,7 @@ export function Repairs({ finding, hasPlan }: Props) {
   if (!useMay('operator')) return null;
   return (
     <>
-      {disks && <AddDisksButton disks={disks} />}
+      {disks && <AddDisksButton name={`${finding.code} ${finding.subject}`} disks={disks} />}
       <PlanPreview choices={hasPlan ? [] : plans} />
       {others.map(({ label, href }) => (
         <a key={label} class="button" href={href}>

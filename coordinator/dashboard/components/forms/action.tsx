@@ -4,9 +4,9 @@ import { useEffect, useState } from 'preact/hooks';
 import type { AccessRole } from '../../../../shared/model/access-roles.ts';
 import type { AnswerOf, BodyOf, ChangeMethod, PathOf } from '../../../api/contract.ts';
 import { useMay } from '../../client/caller.ts';
-import { asRefusal, change } from '../../client/client.ts';
-import { setSending } from '../../client/closed-forms.ts';
+import { asRefusal, change, ifMatch } from '../../client/client.ts';
 import { mostRows, save } from '../../client/csv.ts';
+import { setSending } from '../../client/drafts.ts';
 import { renewVersions } from '../../client/use-answer.ts';
 import type { Form } from '../../client/use-form.ts';
 
@@ -24,6 +24,9 @@ interface Props<M extends ChangeMethod, Path extends PathOf<M>> {
   readonly isDisabled?: boolean;
   /** The form that it submits, also on Enter, with its precondition. */
   readonly form?: Form | undefined;
+  /** The precondition, if the form has none: the version of what the user sees. */
+  readonly version?: string | null | undefined | (() => Promise<string | null>);
+  readonly onConflict?: () => void;
   /** Receives the response. */
   readonly onDone?: (answer: NoInfer<AnswerOf<M, Path>>) => void;
   readonly children: ComponentChildren;
@@ -42,10 +45,12 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   question,
   isDisabled = false,
   form,
+  version,
+  onConflict,
   onDone,
   children,
 }: Props<M, Path> & NoInfer<WithBody<BodyOf<M, Path>>>) {
-  const { isBusy, alert, setProblem, attempt } = useAttempt(form);
+  const { isBusy, alert, setProblem, attempt } = useAttempt(form, onConflict);
   const [isOpen, setOpen] = useState(false);
   // The reason was about another request.
   useEffect(() => setProblem(null), [path, JSON.stringify(body)]);
@@ -54,7 +59,8 @@ export function Action<Path extends PathOf<M>, M extends ChangeMethod = 'POST'>(
   function act(): void {
     setOpen(false);
     void attempt(async () => {
-      const answer = await change(method, path, body as BodyOf<M, Path>, form?.headers);
+      const seen = ifMatch(typeof version === 'function' ? await version() : version);
+      const answer = await change(method, path, body as BodyOf<M, Path>, { ...seen, ...form?.headers });
       await form?.finish();
       onDone?.(answer);
     });
@@ -138,26 +144,27 @@ export function submitting(form: Form | undefined) {
 }
 
 /** The state of a button whose work may be refused. `alert` shows the problems of the last attempt that are not at a field of `form`. */
-export function useAttempt(form?: Form) {
+export function useAttempt(form?: Form, onConflict: () => unknown = renewVersions) {
   const [own, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
 
   async function attempt(work: () => Promise<void>): Promise<void> {
     if (form?.check() === false) return;
     setBusy(true);
-    if (form) setSending(form, true);
+    if (form) setSending(form.key, true);
     setProblem(null);
     try {
       await work();
     } catch (error) {
-      const { message, status } = asRefusal(error);
+      const { message: ofApi, status } = asRefusal(error);
+      const message = ofApi.replace('read it again, and change that', 'check it, and try again');
       if (form === undefined) setProblem(message);
       else form.refuse([message]);
       // The form then shows what was changed meanwhile.
-      if (status === 409) void renewVersions();
+      if (status === 409) void onConflict();
     } finally {
       setBusy(false);
-      if (form) setSending(form, false);
+      if (form) setSending(form.key, false);
     }
   }
 

@@ -1,13 +1,15 @@
 // Buttons that preview plans, and the preview. Nothing is stored until a plan is created.
 
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { isDeletion } from '../../../../shared/model/access-roles.ts';
 import { furtherReasons } from '../../../../shared/model/volume/volume-words.ts';
 import type { PreviewView } from '../../../api/views/plan-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { change, Refusal } from '../../client/client.ts';
+import { askPreview, asRefusal, Refusal } from '../../client/client.ts';
+import { questions } from '../../client/questions.ts';
 import type { PlanChoice } from '../../client/repairs.ts';
 import { linkTo } from '../../client/route.ts';
+import { mayPass, useAnswer } from '../../client/use-answer.ts';
 import { type Form, useForm } from '../../client/use-form.ts';
 import { Reasons, Sentence, StepList } from '../elements/text.tsx';
 import { Action, submitting, useAttempt } from '../forms/action.tsx';
@@ -37,7 +39,7 @@ export function PlanPreview({ choices, form, onCreated }: Props) {
 
   async function look(choice: PlanChoice): Promise<void> {
     setLast(null);
-    const first = await change('POST', choice.path, choice.wanted);
+    const first = await askPreview(choice.path, choice.wanted);
     const { kind, sentence: detail } = first.decision;
     // A mere no belongs to the field that has caused it.
     if (form && kind === 'blocked' && first.plan === null && furtherReasons(first.decision).length === 0)
@@ -69,6 +71,17 @@ export function PlanPreview({ choices, form, onCreated }: Props) {
   );
 }
 
+/** Calls `onChange` when one of the newest plans is created, starts or ends. Mortar changes a volume in no other way. */
+function useOtherPlans(onChange: () => unknown): void {
+  const plans = useAnswer(questions.plans({ limit: 10 })).value?.items;
+  const now = plans?.map(({ id, status }) => `${id} ${status}`).join();
+  const before = useRef(now);
+  useEffect(() => {
+    if (before.current !== undefined && before.current !== now) void onChange();
+    before.current = now;
+  }, [now]);
+}
+
 interface CardProps {
   readonly choice: PlanChoice;
   /** The preview before any choice of a repair. */
@@ -95,8 +108,16 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
 
   async function choose(chosen: Record<string, unknown>): Promise<void> {
     const body = { ...choice.wanted, ...chosen };
-    setLatest({ wanted: body, preview: await change('POST', path, body), typed: JSON.stringify(form.edits) });
+    setLatest({ wanted: body, preview: await askPreview(path, body), typed: JSON.stringify(form.edits) });
   }
+
+  async function renew(): Promise<void> {
+    const next = await askPreview(path, wanted).catch(asRefusal);
+    if (!(next instanceof Refusal))
+      setLatest((now) => (now.wanted === wanted ? { ...now, preview: next } : now));
+    else if (!mayPass(next)) onClose();
+  }
+  useOtherPlans(renew);
 
   const { decision, timeToFull, descriptions, guidance } = preview;
   // A plan that cannot run now is only an example, and cannot be created.
@@ -138,6 +159,8 @@ function PreviewCard({ choice, first, onCreated, onClose }: CardProps) {
             }}
             weight="main"
             form={needsName ? confirmation : undefined}
+            version={preview.version}
+            onConflict={renew}
             onDone={({ proposed }) => {
               form.discard();
               onCreated();

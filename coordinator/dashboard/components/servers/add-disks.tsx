@@ -1,6 +1,6 @@
 // Turns blank disks into slots, after a preview that names each disk that is formatted.
-import { useState } from 'preact/hooks';
-import { change } from '../../client/client.ts';
+import { useEffect } from 'preact/hooks';
+import { askPreview } from '../../client/client.ts';
 import { useOpen } from '../../client/drafts.ts';
 import { useForm } from '../../client/use-form.ts';
 import { usePreview } from '../../client/use-preview.ts';
@@ -11,14 +11,16 @@ import { CloseButton, FormFields } from '../forms/form.tsx';
 import { Risks } from '../plans/risks.tsx';
 
 interface Props {
+  /** Identifies the draft, which stays when the disks change. */
+  readonly name: string;
   /** As `SERVER:DEVICE`. */
   readonly disks: readonly string[];
-  readonly onAdded?: () => void;
+  readonly onAdded: () => void;
   readonly onClose: () => void;
 }
 
-export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
-  const [isOpen, setOpen] = useOpen(`disks ${disks}`);
+export function AddDisksButton({ name, disks }: Pick<Props, 'name' | 'disks'>) {
+  const [isOpen, setOpen] = useOpen(`disks ${name}`);
   // The card of a finding can be drawn again at any time. If this stayed open, it would ask about disks that are added.
   const close = (): void => setOpen(false);
   return (
@@ -26,39 +28,31 @@ export function AddDisksButton({ disks }: Pick<Props, 'disks'>) {
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         Add blank disks …
       </button>
-      {isOpen && <AddDisks disks={disks} onAdded={close} onClose={close} />}
+      {isOpen && <AddDisks name={name} disks={disks} onAdded={close} onClose={close} />}
     </div>
   );
 }
 
-export function AddDisks({ disks, onAdded, onClose }: Props) {
+export function AddDisks({ name, disks, onAdded, onClose }: Props) {
   // Two disks of a server cannot have the same mount point.
-  const isHidden = new Set(disks.map((disk) => disk.split(':')[0])).size < disks.length;
-  const form = useForm(`disks ${disks}`, {
-    mount: { label: 'Mount point', placeholder: 'automatic', isHidden },
-  });
+  const isAmbiguous = new Set(disks.map((disk) => disk.split(':')[0])).size < disks.length;
+  const form = useForm(`disks ${name}`, ({ mount }) => ({
+    mount: { label: 'Mount point', placeholder: 'automatic', isHidden: isAmbiguous && !mount },
+  }));
   const mount = form.values.mount.trim();
-  const [isDone, setDone] = useState(false);
+  // The reasons were about other disks.
+  useEffect(() => form.refuse([]), [disks.join()]);
   const wanted = {
     disks: disks.map((disk) => {
       const at = disk.indexOf(':');
       return { server: disk.slice(0, at), device: disk.slice(at + 1), ...(mount !== '' && { mount }) };
     }),
   };
-  const preview = usePreview(form, isDone ? null : JSON.stringify(wanted), () =>
-    change('POST', '/v1/disks/preview', wanted),
-  );
+  const preview = usePreview(form, JSON.stringify(wanted), () => askPreview('/v1/disks/preview', wanted));
   return (
     <article class="preview-card" ref={reveal}>
       <strong>Add {disks.join(', ')}</strong>
-      {isDone ? (
-        <p role="status">
-          Declared. The list shows each disk as a slot once Mortar has formatted it. If you keep a
-          cluster.toml, update it: <code>mortar export</code>
-        </p>
-      ) : (
-        <FormFields form={form} layout="rows" />
-      )}
+      <FormFields form={form} layout="rows" />
       {preview === null && form.problems.rest.length > 0 && <Refusals of={form.problems.rest} />}
       {preview !== null && <DeclaredChanges preview={preview} />}
       <Risks of={preview?.risks} />
@@ -69,10 +63,7 @@ export function AddDisks({ disks, onAdded, onClose }: Props) {
             body={{ ...wanted, shown: preview.hash }}
             weight="grave"
             form={{ ...form, finish: async () => form.discard() }}
-            onDone={() => {
-              setDone(true);
-              onAdded?.();
-            }}
+            onDone={onAdded}
           >
             Format and add
           </Action>

@@ -3,10 +3,12 @@ import { useState } from 'preact/hooks';
 import { shellWord } from '../../../../shared/lib/shell-word.ts';
 import type { NewJoinTokenView } from '../../../api/views/join-token-view.ts';
 import { numberIn } from '../../client/exact-values.ts';
+import { questions } from '../../client/questions.ts';
 import { linkTo } from '../../client/route.ts';
 import { useForm } from '../../client/use-form.ts';
 import { Action } from '../forms/action.tsx';
 import { FormFields } from '../forms/form.tsx';
+import { NewSecret } from '../forms/new-secret.tsx';
 
 export function AddServer({ onClose }: { onClose: () => void }) {
   return (
@@ -57,10 +59,14 @@ export function NewJoinToken() {
         </p>
       </FormFields>
       {made !== null && (
-        <div class="made">
+        <NewSecret
+          key={made.id}
+          question={questions.joinTokens()}
+          isIn={({ items }) => items.some(({ id }) => id === made.id)}
+        >
           <p>Run this command as root on each server. Copy it now: the token is not shown again.</p>
           <pre>echo {shellWord(made.token)} | mortar-agent join -</pre>
-        </div>
+        </NewSecret>
       )}
     </>
   );

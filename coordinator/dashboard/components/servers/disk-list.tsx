@@ -5,6 +5,7 @@ import { readList } from '../../../../shared/lib/read-value.ts';
 import type { DiskView } from '../../../api/views/disk-view.ts';
 import { diskFields, noteOn } from '../../../columns/places.ts';
 import { useMay } from '../../client/caller.ts';
+import { useOpen } from '../../client/drafts.ts';
 import { questions } from '../../client/questions.ts';
 import { useForm } from '../../client/use-form.ts';
 import type { Column } from '../elements/field-column.tsx';
@@ -15,18 +16,24 @@ import { AddDisks } from './add-disks.tsx';
 export function DiskList({ server }: { server?: string }) {
   /** As `SERVER:DEVICE`, from any page of the list. */
   const form = useForm(`selected disks ${server}`, { disks: { label: 'Disks' } });
-  const selected = readList(form.values.disks);
-  /** The disks in the preview, which stays open after they are added. */
-  const [adding, setAdding] = useState<readonly string[] | null>(null);
+  const [isAdding, setAdding] = useOpen(form.key);
+  const [added, setAdded] = useState<readonly string[] | null>(null);
   const isOperator = useMay('operator');
   const canAdd = ({ use, isFresh }: DiskView) => isOperator && use === 'blank' && isFresh;
 
   function select(names: readonly string[]): void {
     form.set('disks', [...new Set(names)].sort().join());
-    setAdding(null);
+    setAdded(null);
+    if (names.length === 0) setAdding(false);
   }
 
-  const selectColumn: Column<DiskView> = {
+  /** A disk that another user has added has no box to untick. */
+  const selectedIn = (disks: readonly DiskView[]) =>
+    readList(form.values.disks).filter(
+      (name) => !disks.some((disk) => nameOf(disk) === name && !canAdd(disk)),
+    );
+
+  const selectColumn = (selected: readonly string[]): Column<DiskView> => ({
     title: 'Add',
     cell(disk) {
       const name = nameOf(disk);
@@ -42,7 +49,7 @@ export function DiskList({ server }: { server?: string }) {
         )
       );
     },
-  };
+  });
   return (
     <Listing
       question={questions.disks}
@@ -50,41 +57,58 @@ export function DiskList({ server }: { server?: string }) {
       nothing="No known disks."
       {...(server === undefined && { file: ['disks', diskFields] as const })}
     >
-      {(disks) => (
-        <>
-          {(disks.some(canAdd) || selected.length > 0) && (
-            <Selection
-              blank={disks.filter(canAdd).map(nameOf)}
-              selected={selected}
-              onSelect={select}
-              onAdd={() => setAdding(selected)}
+      {(disks) => {
+        const selected = selectedIn(disks);
+        return (
+          <>
+            {(disks.some(canAdd) || selected.length > 0) && (
+              <Selection
+                blank={disks.filter(canAdd).map(nameOf)}
+                selected={selected}
+                onSelect={select}
+                onAdd={() => setAdding(true)}
+              />
+            )}
+            {isAdding && selected.length > 0 && (
+              <AddDisks
+                name={form.key}
+                disks={selected}
+                onAdded={() => {
+                  select([]);
+                  setAdded(selected);
+                }}
+                onClose={() => setAdding(false)}
+              />
+            )}
+            {added !== null && (
+              <p role="status">
+                Declared: {added.join(', ')}. The list shows each disk as a slot once Mortar has formatted it.
+                If you keep a cluster.toml, update it: <code>mortar export</code>
+              </p>
+            )}
+            <Table
+              caption="Disks"
+              items={disks}
+              keyOf={nameOf}
+              fields={diskFields}
+              looks={{
+                server: server === undefined && {},
+                use: {
+                  cell: (disk) => (
+                    <>
+                      {disk.use}
+                      <small class="why">{noteOn(disk)}</small>
+                    </>
+                  ),
+                },
+                note: false,
+              }}
+              onPhone={['device', 'use', ...(server === undefined ? [] : ['serial'])]}
+              columns={disks.some(canAdd) ? [selectColumn(selected)] : []}
             />
-          )}
-          {adding !== null && (
-            <AddDisks disks={adding} onAdded={form.discard} onClose={() => setAdding(null)} />
-          )}
-          <Table
-            caption="Disks"
-            items={disks}
-            keyOf={nameOf}
-            fields={diskFields}
-            looks={{
-              server: server === undefined && {},
-              use: {
-                cell: (disk) => (
-                  <>
-                    {disk.use}
-                    <small class="why">{noteOn(disk)}</small>
-                  </>
-                ),
-              },
-              note: false,
-            }}
-            onPhone={['device', 'use', ...(server === undefined ? [] : ['serial'])]}
-            columns={disks.some(canAdd) ? [selectColumn] : []}
-          />
-        </>
-      )}
+          </>
+        );
+      }}
     </Listing>
   );
 }

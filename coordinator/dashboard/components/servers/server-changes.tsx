@@ -6,13 +6,17 @@ import { retirePlanFor } from '../../client/repairs.ts';
 import { useAnswer } from '../../client/use-answer.ts';
 import { useForm } from '../../client/use-form.ts';
 import { Section } from '../elements/headings.tsx';
-import { Reasons } from '../elements/text.tsx';
+import { Reasons, Sentence } from '../elements/text.tsx';
 import { Action } from '../forms/action.tsx';
 import { FormFields, reasonField } from '../forms/form.tsx';
 import { PlanPreview } from '../plans/plan-preview.tsx';
+import { WorkList } from '../plans/work-list.tsx';
 
 export function ServerChanges({ server: { name } }: { server: ServerView }) {
-  const maintenance = useAnswer(questions.maintenance()).value?.maintenance ?? null;
+  const { value, version } = useAnswer(questions.maintenance());
+  const maintenance = value?.maintenance ?? null;
+  const open = useAnswer(questions.plans({ open: true })).value?.items ?? [];
+  const retiring = open.filter(({ goal, purpose }) => goal === 'retire' && purpose.split(' ').includes(name));
   if (!useMay('operator')) return null;
   return (
     <>
@@ -23,18 +27,27 @@ export function ServerChanges({ server: { name } }: { server: ServerView }) {
             <Reasons of={maintenance.effects} />
           </>
         )}
+        {maintenance !== null && maintenance.server !== name && (
+          <Sentence
+            text={`${maintenance.server} is in maintenance. That of ${name} can start when it has ended.`}
+          />
+        )}
         <div class="actions">
           {maintenance === null && <StartMaintenance name={name} />}
           {maintenance?.server === name && (
-            <Action method="DELETE" path="/v1/maintenance">
+            <Action method="DELETE" path="/v1/maintenance" version={version}>
               End maintenance
             </Action>
           )}
         </div>
       </Section>
-      {maintenance?.server !== name && (
+      {(maintenance?.server !== name || retiring.length > 0) && (
         <Section title="Remove from the pool">
-          <PlanPreview choices={[retirePlanFor(name)]} />
+          {retiring.length > 0 ? (
+            <WorkList plans={retiring} />
+          ) : (
+            <PlanPreview choices={[retirePlanFor(name)]} />
+          )}
         </Section>
       )}
     </>

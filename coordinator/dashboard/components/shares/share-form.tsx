@@ -107,6 +107,7 @@ export function ShareChanges({ share, version }: { share: ShareView; version: st
       </button>
       <ShareAction
         wanted={{ name, delete: {} }}
+        version={version}
         question={`Delete ${name}? Its files are kept in ${volume}.`}
         onDone={leave}
       >
@@ -114,6 +115,7 @@ export function ShareChanges({ share, version }: { share: ShareView; version: st
       </ShareAction>
       <ShareAction
         wanted={{ name, delete: { deleteFiles: true } }}
+        version={version}
         question={`Delete ${name} and all its files? They cannot be restored.`}
         onDone={leave}
       >

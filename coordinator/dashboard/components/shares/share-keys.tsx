@@ -3,10 +3,12 @@ import { useState } from 'preact/hooks';
 import type { NewShareKeyView, ShareKeyView } from '../../../api/views/s3-view.ts';
 import type { ShareView } from '../../../api/views/share-view.ts';
 import { keyFields } from '../../../columns/shares.ts';
+import { questions } from '../../client/questions.ts';
 import { Section } from '../elements/headings.tsx';
 import { Table } from '../elements/table.tsx';
 import { Sentence } from '../elements/text.tsx';
 import { Action, DeleteAction } from '../forms/action.tsx';
+import { NewSecret } from '../forms/new-secret.tsx';
 
 export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
   const [made, setMade] = useState<NewShareKeyView | null>(null);
@@ -26,7 +28,11 @@ export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
         </Action>
       </p>
       {made !== null && (
-        <div class="made">
+        <NewSecret
+          key={made.name}
+          question={questions.share(name)}
+          isIn={(share) => share.s3?.keys.some((key) => key.name === made.name) === true}
+        >
           <p>Key {made.accessKey}. Copy its secret now: it is not shown again.</p>
           {made.commands.certificate !== null && (
             <>
@@ -40,7 +46,7 @@ export function ShareKeys({ share: { name, s3 } }: { share: ShareView }) {
           <pre>{made.commands.swift}</pre>
           <p>To use it with the AWS CLI or an SDK:</p>
           <pre>{made.commands.aws}</pre>
-        </div>
+        </NewSecret>
       )}
     </Section>
   );

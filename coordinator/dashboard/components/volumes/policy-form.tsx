@@ -7,7 +7,7 @@ import { decisionWords } from '../../../../shared/model/volume/volume-words.ts';
 import type { AnswerOf } from '../../../api/contract.ts';
 import type { PolicyPreviewView, PolicySettingView } from '../../../api/views/policy-preview-view.ts';
 import { useMay } from '../../client/caller.ts';
-import { change, Refusal } from '../../client/client.ts';
+import { askPreview, change, Refusal } from '../../client/client.ts';
 import { exactSetting } from '../../client/exact-values.ts';
 import { linkTo } from '../../client/route.ts';
 import { type Field, type Form, useForm } from '../../client/use-form.ts';
@@ -107,7 +107,7 @@ export function PolicyForm({ volume, policy, version, settings }: Props) {
 export function PolicyReset({ volume, version }: { volume: string; version: string | null }) {
   const form = useForm(`reset policy ${volume}`, {}, { version });
   const preview = usePreview(form, form.isOpen ? version : null, () =>
-    change('POST', '/v1/policy-preview', { volume, settings: {}, reset: true }),
+    askPreview('/v1/policy-preview', { volume, settings: {}, reset: true }),
   );
   if (!useMay('operator')) return null;
   return (
@@ -148,7 +148,7 @@ function fieldFor({ key, choices, fallback }: PolicySettingView): Field {
 
 /** Throws a Refusal with the problems of `settings`. */
 async function previewOf(volume: string | null, settings: Record<string, string>): Promise<Preview> {
-  const preview = await change('POST', '/v1/policy-preview', { volume, settings });
+  const preview = await askPreview('/v1/policy-preview', { volume, settings });
   if (preview.problems.length > 0) throw new Refusal({ status: 400, detail: preview.problems.join('; ') });
   return preview;
 }

@@ -9,6 +9,7 @@ const fields = {
   host: { label: 'Mail server' },
   to: { label: 'Recipients' },
   allow: { label: 'Clients' },
+  volume: { label: 'Volume', choices: ['films', 'archive'] },
   useFiles: { label: 'Keep files', keys: ['--use-files'] },
   'level.freePercent': { label: 'Threshold' },
   'target.freePercent': { label: 'Target' },
@@ -30,12 +31,14 @@ test.each([
     'target.freePercent must be above level.freePercent',
     { 'level.freePercent': 'Target must be above “Threshold”' },
   ],
+  ['disks.0.mount must be a path; disks.1.mount must be a path', { mount: 'Mount point must be a path' }],
+  ['archive has no room for team', { volume: 'archive has no room for team' }],
   ['it has files: use --use-files', { useFiles: 'it has files: use “Keep files”' }],
   ['there is a volume team already', { name: 'there is a volume team already' }],
   ['the share team already exists', { name: 'the share team already exists' }],
   ['10.0.0.300 is not an address', { allow: '10.0.0.300 is not an address' }],
 ])('%s', (sentence, at) => {
-  expect(placeProblems([sentence], fields, typed)).toEqual({ at, rest: [] });
+  expect(placeProblems([sentence], fields, typed, { ...typed, volume: 'archive' })).toEqual({ at, rest: [] });
 });
 
 test.each(['no host has a name; try again', 'run: mortar policy v --set level.freePercent=5'])(
