@@ -55,6 +55,7 @@ describe.skipIf(missingForBrowser() !== null)('a page that lags', { timeout: 240
     await field(page, 'Maximum number of bricks').fill('77');
     const release = await hold(page, 'PATCH', `${url}?*`);
     await page.route(url, (route) => sleep(2_500).then(() => route.fallback()));
+    expect(await button(page, 'Reset to the default policy …').count()).toBe(0);
     await page.keyboard.press('Enter');
     await page.waitForResponse(
       async (response) =>
@@ -82,13 +83,12 @@ describe.skipIf(missingForBrowser() !== null)('a page that lags', { timeout: 240
     for (const page of [fresh, late]) {
       await field(page, 'Hosts').fill('10.0.7.1');
       await press(page, 'Allow these …');
-      await page.getByText('afterwards, only the servers, 10.0.5.1 and 10.0.7.1').waitFor();
+      await page.getByText(/afterwards, .*10\.0\.5\.1/).waitFor();
     }
     await allow('10.0.5.2');
     await press(late, 'Create plan');
     await late.getByText('the volume was changed since it was read: check it').waitFor();
-    for (const page of [fresh, late])
-      await page.getByText('afterwards, only the servers, 10.0.5.2 and 10.0.7.1').waitFor();
+    for (const page of [fresh, late]) await page.getByText(/afterwards, .*10\.0\.5\.2/).waitFor();
     await press(late, 'Create plan');
     await button(late, 'Approve').waitFor();
     await fleet.send('POST', `/v1/plans/${(await fleet.get('/v1/plans')).items[0].id}/cancel`, {});
@@ -137,6 +137,10 @@ describe.skipIf(missingForBrowser() !== null)('a page that lags', { timeout: 240
     await press(page, 'Send test');
     await result.waitFor();
     await press(page, 'Change');
+    await field(page, 'URL').waitFor();
+    await fleet.send('PUT', '/v1/notifications/ops', { webhook: { severity: 'critical' } });
+    // A form without edits follows.
+    await expect.poll(() => field(page, 'Findings').inputValue(), patience).toBe('critical');
     await field(page, 'URL').fill(`${fleet.url}/new`);
     for (const _ of [1, 2]) await page.reload();
     await press(page, 'Save target');

@@ -1,5 +1,5 @@
 // The state of every form: its draft, the precondition of its request, and the problems of its fields.
-import { useId, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ifMatch } from './client.ts';
 import { type Draft, draftAt, sending, setDraft, type Texts, useDraft } from './drafts.ts';
 import { type Labelled, noProblems, type Problems, placeProblems } from './field-problems.ts';
@@ -57,7 +57,7 @@ export interface Form<Name extends string = string> {
 }
 
 /**
- * `key` identifies the draft in the whole page. `table` has the fields, and may depend on their values. Until the first edit or `open`, they
+ * `key` identifies the draft in the whole page. `table` has the fields, and may depend on their values. Until the first edit, they
  * follow the present values.
  */
 export function useForm<Name extends string>(
@@ -86,6 +86,11 @@ export function useForm<Name extends string>(
     name,
     `${fields[name].label} was not kept at the reload: enter it again`,
   ]);
+
+  useLayoutEffect(() => {
+    const isUntouched = draft !== undefined && Object.keys(edits).length + lost.length === 0;
+    if (isUntouched && isBehind && version !== null) setDraft(key, { ...draft, base: now, version });
+  });
 
   function keep(next: Draft): void {
     const differing = Object.entries(next.edits).filter(([name, text]) => text !== next.base[name]);

@@ -8,6 +8,7 @@ import type { AnswerOf } from '../../../api/contract.ts';
 import type { PolicyPreviewView, PolicySettingView } from '../../../api/views/policy-preview-view.ts';
 import { useMay } from '../../client/caller.ts';
 import { askPreview, change, Refusal } from '../../client/client.ts';
+import { useDraft } from '../../client/drafts.ts';
 import { exactSetting } from '../../client/exact-values.ts';
 import { linkTo } from '../../client/route.ts';
 import { type Field, type Form, useForm } from '../../client/use-form.ts';
@@ -109,7 +110,9 @@ export function PolicyReset({ volume, version }: { volume: string; version: stri
   const preview = usePreview(form, form.isOpen ? version : null, () =>
     askPreview('/v1/policy-preview', { volume, settings: {}, reset: true }),
   );
-  if (!useMay('operator')) return null;
+  // Edits are saved or discarded first.
+  const isEdited = useDraft(`policy ${volume}`) !== undefined;
+  if (!useMay('operator') || isEdited) return null;
   return (
     <FormFields form={form} layout="rows">
       {preview !== null && <PolicyEffect preview={preview} />}
