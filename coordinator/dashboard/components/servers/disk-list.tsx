@@ -81,7 +81,7 @@ export function DiskList({ server }: { server?: string }) {
               />
             )}
             {added !== null && (
-              <p role="status">
+              <p class="preview-card" role="status">
                 Declared: {added.join(', ')}. The list shows each disk as a slot once Mortar has formatted it.
                 If you keep a cluster.toml, update it: <code>mortar export</code>
               </p>
