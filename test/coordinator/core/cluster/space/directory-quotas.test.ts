@@ -80,7 +80,12 @@ test('both kinds are forecast', () => {
     }),
   );
   const state = { ...withDirectoryQuotas([quotas]), histories };
-  const current = { state, now: morning } as unknown as Current;
+  const current = {
+    state,
+    cluster: viewCluster(state, morning),
+    findings: [],
+    now: morning,
+  } as unknown as Current;
   const days = viewDirectoryQuotas(current, filmsIn(state)).map(
     ({ fullAt }) => ((fullAt?.likely ?? 0) - morning) / dayMs,
   );
