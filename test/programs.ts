@@ -33,6 +33,8 @@ export const programs = {
     xfsprogs: 'mkfs.xfs xfs_growfs',
   },
   lab: {
+    acl: 'setfacl',
+    attr: 'setfattr',
     'debian-archive-keyring': '/usr/share/keyrings/debian-archive-keyring.gpg',
     e2fsprogs: 'mkfs.ext4',
     iproute2: 'ip',

@@ -12,6 +12,7 @@ describeLab('a cluster under random faults', () => {
     await expectIntact(() => expect(result.wrongFiles, timeline).toBe(0));
     expect(result.failure, timeline).toBeNull();
     expect(result.faults).toBeGreaterThan(1);
+    expect(result.refusedMounts).toBeGreaterThan(5);
     expect(result.changes).toBeGreaterThan(500);
   });
 });

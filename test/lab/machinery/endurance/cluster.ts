@@ -7,6 +7,8 @@ export interface Cluster {
   readonly site: Site;
   readonly servers: readonly Server[];
   readonly clients: readonly Server[];
+  /** A host that no volume admits. */
+  readonly stranger: Server;
   /** Runs `mortar` on a client, with a token. The code is -1 if it hangs. */
   mortar(
     words: readonly string[],

@@ -6,15 +6,18 @@ import { createRandom } from '../../../simulation/random.ts';
 import { installPrograms } from '../../../support/programs/install-programs.ts';
 import type { Lab } from '../lab.ts';
 import { type Alerts, receiveAlerts } from './alerts.ts';
+import { countFiles } from './check-files.ts';
 import { startClients } from './clients.ts';
 import { type Cluster, listPlans } from './cluster.ts';
 import { describeFiles, describeMortar } from './evidence.ts';
 import { type FaultName, faultNames } from './faults.ts';
+import { excuseHang } from './files/excuse-hang.ts';
 import { createSiteLab, installSite } from './install-site.ts';
 import { startOperator } from './operator.ts';
 import { buildPackages, type PlantedBug } from './planted-bugs.ts';
 import { createScene } from './scene.ts';
 import { describeSite, drawSite } from './site.ts';
+import { keepTrying } from './stranger.ts';
 import { awaitAllClears, Broken, recover, sufferFaults, type Trial } from './trial.ts';
 import { watchHealth } from './watch-health.ts';
 import { watchSpace } from './watch-space.ts';
@@ -46,7 +49,9 @@ export interface Result {
   readonly checks: number;
   readonly alerts: number;
   readonly wrongFiles: number;
-  /** One hazard for each excused file. */
+  /** How often the stranger has failed to mount. */
+  readonly refusedMounts: number;
+  /** Each names one hazard, and the names that it covers. */
   readonly excuses: readonly string[];
 }
 
@@ -90,20 +95,28 @@ async function judge(cluster: Cluster, alerts: Alerts, request: Request): Promis
   const note = (line: string): void => void (signal.aborted || say(`${timeOf(Date.now())} ${line}`));
   note(`is ${new Date(beganAt).toISOString()}`);
 
-  const tally: Trial['tally'] = { checks: 0, isStriking: false, excuses: [] };
+  const tally: Trial['tally'] = { checks: 0, isStriking: false };
+  const excuses: string[] = [];
+  let refusedMounts = 0;
   const watch = watchHealth(cluster, note, signal);
   const couldHaveGrown = watchSpace(cluster, watch, () => tally.isStriking, signal);
-  const full = Promise.withResolvers<never>();
+  const breach = Promise.withResolvers<never>();
   const clients = await startClients(cluster, random.stream('clients'), {
     onFull(volume) {
       if (couldHaveGrown(volume))
-        full.reject(new Broken(`a create on ${volume} fails for lack of space, although slots are free`));
+        breach.reject(new Broken(`a create on ${volume} fails for lack of space, although slots are free`));
     },
-    onRemount(volume, path) {
-      tally.excuses.push('deletions-hang');
-      note(`excused by deletions-hang: the removal of ${volume}/${path} hangs, so its client is remounted`);
+    onRemount(volume, change) {
+      const excuse = excuseHang(volume, change, watch.okSince() !== null);
+      if (excuse === null)
+        return breach.reject(new Broken(`the removal of ${volume}/${change.path} hangs while health is OK`));
+      excuses.push(excuse);
+      note(`excused by ${excuse}; its client is remounted`);
     },
   });
+  void keepTrying(cluster, random.stream('stranger'), signal, () => {
+    refusedMounts += 1;
+  }).then((sentence) => sentence && breach.reject(new Broken(sentence)));
   const operator = startOperator(cluster, clients.records, watch, note, signal);
   const scene = createScene({
     cluster,
@@ -121,7 +134,7 @@ async function judge(cluster: Cluster, alerts: Alerts, request: Request): Promis
     await recover(trial);
     await awaitAllClears(trial, alerts);
   }
-  const broken = await Promise.race([run(), full.promise, operator.ended]).then(
+  const broken = await Promise.race([run(), breach.promise, operator.ended]).then(
     () => null,
     (error: unknown) => error,
   );
@@ -146,7 +159,8 @@ async function judge(cluster: Cluster, alerts: Alerts, request: Request): Promis
     failedChanges: clients.counts.failed,
     checks: tally.checks,
     alerts: alerts.count(),
-    wrongFiles: broken?.problems.length ?? 0,
-    excuses: tally.excuses,
+    wrongFiles: countFiles(broken?.problems ?? []),
+    refusedMounts,
+    excuses,
   };
 }

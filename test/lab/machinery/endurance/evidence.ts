@@ -23,8 +23,8 @@ export async function describeFiles(
 }
 
 async function describeCopies({ servers }: Cluster, volume: string, path: string): Promise<string[]> {
-  const script = `for file in /bricks/*/${volume}*/${path} /srv/${volume}*/${path}; do [ ! -f $file ] ||
-    echo $(hostname) $(stat --format '%n %A %h %s %y' $file) $(cksum <$file) $(getfattr -d -e hex -m 'afr|ec\\.|dht|gfid$' $file | tail -n +2); done`;
+  const script = `for file in /bricks/*/${volume}*/${path} /srv/${volume}*/${path}; do [ ! -e $file ] ||
+    echo $(hostname) $(stat --format '%n %A %u:%g %h %s %y' $file) $([ -d $file ] || cksum <$file) $(getfattr -d -e hex -m 'afr|ec\\.|dht|gfid$|mdata|^user|acl|capab' $file | tail -n +2); done`;
   const answers = await Promise.all(servers.map((server) => server.run(['sh', '-c', script])));
   return answers.flatMap(({ stdout }) => stdout.match(/.+/g) ?? []).map((line) => `    ${line}`);
 }

@@ -29,12 +29,12 @@ const processes = {
 export const faults = {
   'killed-process': {
     weight: 5,
-    async strike({ last, countOutage }, victim, random) {
+    async strike({ last, beginOutage }, victim, random) {
       for (const [name, pattern] of random.shuffled(Object.entries(processes))) {
         const pids = (await victim.run(['pgrep', '--full', pattern])).stdout.match(/\d+/g);
         if (pids === null) continue;
         // Debian's unit ends the bricks together with glusterd.
-        if (name === 'a brick' || name === 'glusterd') countOutage();
+        if (name === 'a brick' || name === 'glusterd') beginOutage();
         // GlusterFS logs a SIGSEGV as a crash.
         const signal = random.pick(['KILL', 'SEGV']);
         await victim.run(['kill', '-s', signal, random.pick(pids)]);
@@ -81,8 +81,7 @@ export const faults = {
   'full-root': {
     weight: 2,
     isOutage: true,
-    async strike({ last, noteFullRoot }, victim) {
-      noteFullRoot(victim);
+    async strike({ last }, victim) {
       await victim.sh(`fallocate --length $(($(df --output=avail -B1 / | tail -n 1) + 1)) /full || true
         cat /dev/zero >>/full 2>/dev/null || true`);
       await last(`the root of ${victim.name} is full`);

@@ -12,6 +12,7 @@ import { clientBind } from './clients.ts';
 import { installClock } from './clock.ts';
 import type { Cluster } from './cluster.ts';
 import type { Site } from './site.ts';
+import { closeVolumes } from './stranger.ts';
 
 const mebibyte = 1024 ** 2;
 const limitMs = 240_000;
@@ -23,7 +24,7 @@ const policy = {
   ...{ 'balance.intervalSeconds': 60, 'scrub.bytesPerSecond': 'none' },
 };
 
-/** Three servers and two clients. All have a small root, which can fill up and lose unsynced data. */
+/** Three servers, two clients and a stranger. All have a small root, which can fill up and lose unsynced data. */
 export async function createSiteLab(
   name: string,
   site: Site,
@@ -33,14 +34,14 @@ export async function createSiteLab(
   const { distribution, layout, coordinators } = site;
   const etcd = coordinators > 1 ? [await provideOptional(distribution, ['etcd-server'])] : [];
   return createLab({
-    ...{ name, distribution, say, layout: { ...layout, bricks: 'root' }, servers: 5 },
+    ...{ name, distribution, say, layout: { ...layout, bricks: 'root' }, servers: 6 },
     ...{ disks: 16, diskSizeBytes: 320 * mebibyte, rootSizeBytes: 2048 * mebibyte },
     binds: [...etcd, clientBind, { host: packages, server: '/packages', readOnly: true }],
   });
 }
 
 export async function installSite(lab: Lab, site: Site, webhook: string): Promise<Cluster> {
-  const [servers, clients] = [lab.servers.slice(0, 3), lab.servers.slice(3)];
+  const [servers, clients] = [lab.servers.slice(0, 3), lab.servers.slice(3, 5)];
   const [first, desk] = [lab.server(1), lab.server(4)];
   await Promise.all([
     makeVolumes(servers, site),
@@ -66,12 +67,14 @@ export async function installSite(lab: Lab, site: Site, webhook: string): Promis
   await patiently(first, `mortar policy ${settings.join(' ')}`);
   const token = await patiently(first, 'mortar token create operator --role admin');
   await desk.writeFile('/etc/mortar-token', token.replace(/^(?!export ).*$/gm, ''));
-  await Promise.all(servers.map((server) => server.sh('sync --file-system /')));
   const mortar: Cluster['mortar'] = (words, timeoutMs = 60_000) =>
     desk
       .run(['sh', '-c', '. /etc/mortar-token; exec mortar "$@"', 'sh', ...words], { timeoutMs })
       .catch((error) => ({ code: -1, stdout: '', stderr: `${error}` }));
-  return { site, servers, clients, mortar };
+  const cluster = { site, servers, clients, stranger: lab.server(6), mortar };
+  await closeVolumes(cluster);
+  await Promise.all(servers.map((server) => server.sh('sync --file-system /')));
+  return cluster;
 }
 
 async function makeVolumes(servers: readonly Server[], { volumes, layout }: Site): Promise<void> {

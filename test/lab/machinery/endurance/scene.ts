@@ -3,10 +3,8 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScrubView } from '../../../../coordinator/api/views/scrub-view.ts';
 import type { Random } from '../../../simulation/random.ts';
-import { hasBricksOnRoot } from '../layout.ts';
 import type { Server } from '../servers/server.ts';
 import type { Cluster } from './cluster.ts';
-import type { Trouble } from './files/excuses.ts';
 import type { Cut } from './files/file-record.ts';
 import type { VolumeRecord } from './files/volume-record.ts';
 import type { Operator } from './operator.ts';
@@ -32,8 +30,6 @@ export function createScene(parts: {
   let isWhole = false;
   let wasWhole = false;
   let faultCount = 0;
-  let trouble: Trouble = { from: 0, to: Infinity, outages: 0 };
-  const troubles = [trouble];
   /** By volume: what to call when a scrub has passed the writes to its bricks. */
   const unscrubbed = new Map<string, (() => void)[]>();
 
@@ -70,12 +66,9 @@ export function createScene(parts: {
 
   return {
     ...{ cluster, records, last, scrub },
-    troubles: troubles as readonly Trouble[],
-    countOutage(): void {
-      trouble.outages += 1;
-    },
-    noteFullRoot(server: Server): void {
-      trouble.hasFullDisk ||= hasBricksOnRoot(cluster.site.layout, server.index);
+    /** Called before bricks are taken away from clients. */
+    beginOutage(): void {
+      for (const record of records.values()) record.loseConnections();
     },
     faultCount: (): number => faultCount,
     isWhole: (): boolean => isWhole && unscrubbed.size === 0,
@@ -83,17 +76,13 @@ export function createScene(parts: {
     /** Called when health is OK and nothing is left to heal. */
     becomeWhole(): void {
       [isWhole, unhealedCut] = [true, null];
-      trouble.to = Math.min(trouble.to, Date.now());
+      for (const record of records.values()) record.regainConnections();
       if (unscrubbed.size === 0) operator.suspects.clear();
     },
 
     /** Called before each fault. It may take away the copies that have survived a power cut. */
     beginFault(): void {
       if (unhealedCut !== null) loseCaches({ at: unhealedCut, survivedUntil: Date.now() });
-      if (isWhole) {
-        trouble = { from: Date.now(), to: Infinity, outages: 0 };
-        troubles.push(trouble);
-      }
       [wasWhole, isWhole, unhealedCut] = [isWhole, false, null];
     },
 

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { HealthView } from '../../../../coordinator/api/views/health-view.ts';
 import type { Random } from '../../../simulation/random.ts';
 import type { Alerts } from './alerts.ts';
-import { checkFiles, type VolumeProblem } from './check-files.ts';
+import { checkFiles, countFiles, type VolumeProblem } from './check-files.ts';
 import { setClock } from './clock.ts';
 import { type Fault, type FaultName, faultNames, faults } from './faults.ts';
 import type { Operator } from './operator.ts';
@@ -27,7 +27,7 @@ export interface Trial {
   readonly random: Random;
   readonly note: (line: string) => void;
   readonly signal: AbortSignal;
-  readonly tally: { checks: number; isStriking: boolean; readonly excuses: string[] };
+  readonly tally: { checks: number; isStriking: boolean };
 }
 
 const minuteMs = 60_000;
@@ -59,7 +59,7 @@ export async function sufferFaults(
     if (scene.isWhole() && Date.now() >= rebootAt) {
       rebootAt = Infinity;
       scene.beginFault();
-      scene.countOutage();
+      scene.beginOutage();
       await rebootAll(scene.cluster, note);
       continue;
     }
@@ -72,7 +72,7 @@ export async function sufferFaults(
     }
     const fault = draw.pick(possible.flatMap((each) => Array<Fault>(each.weight).fill(each)));
     scene.beginFault();
-    if (fault.isOutage) scene.countOutage();
+    if (fault.isOutage) scene.beginOutage();
     tally.isStriking = true;
     await fault.strike(scene, draw.pick(scene.cluster.servers), draw);
     tally.isStriking = false;
@@ -129,13 +129,10 @@ async function reachOk(
     const health = await watch.next();
     if (health !== null && endsEarly(health)) return false;
     if (health?.status !== 'ok') continue;
-    const problems = await checkFiles(scene, watch, random, ({ volume, path, sentence }, excuse) => {
-      tally.excuses.push(excuse);
-      note(`excused by ${excuse}: ${volume}/${path} ${sentence}`);
-    });
+    const problems = await checkFiles(scene, watch, random, note);
     if (problems === null) continue;
     if (problems.length > 0)
-      throw new Broken(`health is OK, but ${problems.length} files are wrong`, problems);
+      throw new Broken(`health is OK, but ${countFiles(problems)} files are wrong`, problems);
     tally.checks += 1;
     note('all files are right');
     // Short heals and restarts are only notices.

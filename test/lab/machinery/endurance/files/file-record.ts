@@ -1,5 +1,5 @@
 // The record of a file: what its client has tried and what was acknowledged, and so what a mount must show. PURE.
-import type { Change } from './change.ts';
+import { type Aspect, type Change, isDirectory, none } from './change.ts';
 
 export interface Attempt {
   readonly change: Change;
@@ -20,22 +20,63 @@ export interface Expectation {
   /** Null where any content is right. The file has at most so many blocks. */
   readonly stamps: readonly (number | null)[];
   readonly leastBlocks: number;
+  /** The values that each aspect may have. The others must be absent. */
+  readonly aspects: Readonly<Partial<Record<Aspect, readonly string[]>>>;
+  /** The span of the modification time, in ms since 1970; null if any is right. */
+  readonly modified: readonly [from: number, to: number] | null;
 }
 
-const nothing: Expectation = { names: [], possibleNames: [], mayBeGone: true, stamps: [], leastBlocks: 0 };
+const nothing: Expectation = {
+  ...{ names: [], possibleNames: [], mayBeGone: true },
+  ...{ stamps: [], leastBlocks: 0, aspects: {}, modified: null },
+};
+
+/** The times of files come from a coarse clock. */
+const tickMs = 20;
 
 export function expectationOf(attempts: readonly Attempt[]): Expectation {
-  return attempts.reduce(after, nothing);
+  return attempts.reduce(
+    (before, attempt) => ({
+      ...withNamesAndContent(before, attempt),
+      aspects: aspectsAfter(before.aspects, attempt),
+      modified: modifiedAfter(before.modified, attempt),
+    }),
+    nothing,
+  );
 }
 
-function after(before: Expectation, { change, isOwed }: Attempt): Expectation {
+function aspectsAfter(before: Expectation['aspects'], { change, isOwed }: Attempt): Expectation['aspects'] {
+  if (change.kind === 'create' || change.kind === 'mkdir')
+    return { owner: ['0:0'], mode: [change.kind === 'create' ? '644' : '755'], ...before };
+  const set = (aspect: Aspect, value: string) => ({
+    [aspect]: isOwed ? [value] : [...new Set([...(before[aspect] ?? [none]), value])],
+  });
+  // Linux takes the capabilities from a file that is written or gets an owner.
+  const dropsCapabilities = 'count' in change || (change.kind === 'set' && change.aspect === 'owner');
+  return {
+    ...before,
+    ...(dropsCapabilities ? set('capabilities', none) : {}),
+    ...(change.kind === 'set' ? set(change.aspect, change.value) : {}),
+  };
+}
+
+function modifiedAfter(
+  before: Expectation['modified'],
+  { change, beganAt, endedAt, isOwed }: Attempt,
+): Expectation['modified'] {
+  if (change.kind === 'touch') return isOwed ? [change.modifiedAt, change.modifiedAt] : null;
+  if ('count' in change) return isOwed ? [beganAt - tickMs, endedAt + tickMs] : null;
+  return before;
+}
+
+function withNamesAndContent(before: Expectation, { change, isOwed }: Attempt): Expectation {
   const { names, possibleNames, stamps } = before;
   const others = names.filter((name) => name !== change.path);
   const named = (kept: readonly string[], sure: readonly string[], possible: readonly string[]) =>
     isOwed
       ? { names: [...kept, ...sure] }
       : { names: kept, possibleNames: [...new Set([...possibleNames, ...possible])] };
-  if (change.kind === 'delete')
+  if (change.kind === 'delete' || change.kind === 'orphan')
     return {
       ...before,
       ...named(others, [], [change.path]),
@@ -46,6 +87,8 @@ function after(before: Expectation, { change, isOwed }: Attempt): Expectation {
     const possible = isLink ? [change.to] : [change.path, change.to];
     return { ...before, ...named(isLink ? names : others, [change.to], possible) };
   }
+  const made = { ...named([], [change.path], [change.path]), mayBeGone: !isOwed };
+  if (!('count' in change)) return change.kind === 'mkdir' ? { ...before, ...made } : before;
   const written = Array.from({ length: change.count }, (_, n) => (isOwed ? change.stamp + n : null));
   if (change.kind === 'overwrite')
     return { ...before, stamps: stamps.toSpliced(change.at, change.count, ...written) };
@@ -54,8 +97,7 @@ function after(before: Expectation, { change, isOwed }: Attempt): Expectation {
     stamps: [...stamps, ...written],
     leastBlocks: before.leastBlocks + (isOwed ? change.count : 0),
   };
-  if (change.kind === 'append') return longer;
-  return { ...longer, ...named([], [change.path], [change.path]), mayBeGone: !isOwed };
+  return change.kind === 'append' ? longer : { ...longer, ...made };
 }
 
 export interface Cut {
@@ -76,5 +118,9 @@ export function afterLosingCache(
     endedAt < (change.isSynced && isOwed ? survivedUntil : cutAt - unsyncedMs);
   const first = attempts.findLastIndex(isSafe) + 1;
   if ((attempts[first]?.beganAt ?? Infinity) > cutAt) return attempts;
-  return attempts.map((attempt, at) => (at < first ? attempt : { ...attempt, isOwed: false }));
+  // No change of a directory builds on an earlier one.
+  const isFresh = ({ change, beganAt }: Attempt) => isDirectory(change.path) && beganAt > cutAt;
+  return attempts.map((attempt, at) =>
+    at < first || isFresh(attempt) ? attempt : { ...attempt, isOwed: false },
+  );
 }
