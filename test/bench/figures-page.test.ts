@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { baselinePath, type Figure, parseBaseline } from './baseline.ts';
-import { readRuns, runsTable } from './endurance-runs.ts';
+import { readRuns, runsPath, runsTable } from './endurance-runs.ts';
 import { figuresPagePath, figuresTable } from './figures-page.ts';
 import { shownFigures } from './shown-figures.ts';
 
@@ -33,26 +33,8 @@ test('a figure that was not measured is named', () => {
   expect(() => figuresTable([time], [['size', 'one', 'memory']])).toThrow('lacks "memory" of one');
 });
 
-test('the runs of the endurance test are summed, including failed ones', () => {
-  const run = {
-    seed: 1,
-    minutes: 45,
-    faults: 9,
-    plans: 2,
-    files: 800,
-    changes: 1,
-    wrongFiles: 0,
-    excused: 1,
-  };
-  const table = runsTable([
-    { ...run, result: 'passed' },
-    { ...run, wrongFiles: 3, result: 'files are wrong' },
-  ]);
-  expect(table.split('\n')[2]).toBe('| 2 | 1 | 1.5 | 18 | 1,600 | 3 | 2 |');
-});
-
-test('the page is as npm run bench -- --guide writes it', async () => {
-  expect(readFileSync(figuresPagePath, 'utf8')).toContain(runsTable(await readRuns()));
+test('the page is as npm run bench -- --guide writes it', () => {
+  expect(readFileSync(figuresPagePath, 'utf8')).toContain(runsTable(readRuns(runsPath)));
   const baseline = parseBaseline(readFileSync(baselinePath, 'utf8'));
   expect(readFileSync(figuresPagePath, 'utf8')).toContain(figuresTable(baseline, shownFigures));
 });

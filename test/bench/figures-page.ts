@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { baselinePath, type Figure, parseBaseline } from './baseline.ts';
-import { readRuns, runsTable } from './endurance-runs.ts';
+import { readRuns, runsPath, runsTable } from './endurance-runs.ts';
 import { type ShownFigure, shownFigures } from './shown-figures.ts';
 
 export const figuresPagePath = join(import.meta.dirname, '../../packaging/documentation/guide/figures.md');
@@ -13,7 +13,7 @@ const head = ['figure', 'Mortar', 'reference', 'command', 'hardware'];
 
 export async function writeFiguresPage(): Promise<void> {
   const baseline = parseBaseline(await readFile(baselinePath, 'utf8'));
-  const runs = await readRuns();
+  const runs = readRuns(runsPath);
   const page = (await readFile(figuresPagePath, 'utf8'))
     .replace(betweenMarkers('endurance'), () => runsTable(runs))
     .replace(betweenMarkers('figures'), () => figuresTable(baseline, shownFigures));

@@ -1,13 +1,14 @@
 // npm run endure: real servers under random faults, judged by the files of their clients. Exits with 1 if a promise is broken.
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
+import { buildSuffixOf } from '../../../../packaging/packages/build-suffix.ts';
 import { describeError } from '../../../../shared/lib/errors.ts';
-import { passed, recordRun } from '../../../bench/endurance-runs.ts';
+import { beginRun, type Ending, fingerprintSource, passed, runsPath } from '../../../bench/endurance-runs.ts';
 import { writeFiguresPage } from '../../../bench/figures-page.ts';
 import type { Lab } from '../lab.ts';
 import { endure, type Result } from './endure.ts';
 import { faultNames } from './faults.ts';
-import { plantedBugs } from './planted-bugs.ts';
+import { plantedBugs, sourceRoot } from './planted-bugs.ts';
 
 const bugNames = Object.keys(plantedBugs) as (keyof typeof plantedBugs)[];
 
@@ -17,7 +18,7 @@ const usage = `npm run endure -- [OPTIONS]
   --fault NAME   only these faults; repeatable: ${faultNames.join(', ')}
   --plant NAME   builds Mortar with a bug that the run must find: ${bugNames.join(', ')}
   --keep         keeps the servers of a failed run until Ctrl-C
-  --record       writes the result into test/bench/endurance.tsv and the guide`;
+  --record       adds the run to test/bench/endurance.tsv and the guide`;
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
@@ -28,9 +29,14 @@ else {
   const faults = values.fault?.map((name) => oneOf('fault', faultNames, name));
   const bug = values.plant === undefined ? undefined : plantedBugs[oneOf('plant', bugNames, values.plant)];
   if (values.record && (faults || bug)) refuse('--record needs a run with all faults, and without --plant');
-  const result = await endure({ seed, minutes, faults, bug, say, onFailure: values.keep ? keep : undefined });
+  const record = values.record ? await beginRecord(seed, minutes) : null;
+  const onFailure = values.keep ? keep : undefined;
+  const result = await endure({ seed, minutes, faults, bug, say, onFailure }).catch(async (error) => {
+    await record?.({ result: describeError(error) });
+    throw error;
+  });
   say(`seed ${seed}: ${describeResult(result)}`);
-  if (values.record) await record(seed, result);
+  await record?.({ ...result, excused: result.excuses.length, result: result.failure ?? passed });
   if (result.failure !== null) process.exitCode = 1;
 }
 
@@ -58,16 +64,30 @@ async function keep({ name }: Lab): Promise<void> {
   clearInterval(alive);
 }
 
-async function record(seed: number, { failure, excuses, ...counts }: Result): Promise<void> {
-  await recordRun({ seed, ...counts, excused: excuses.length, result: failure ?? passed });
+/** Returns the function that records the end. */
+async function beginRecord(seed: number, askedMinutes: number) {
+  const program =
+    process.env.npm_lifecycle_event === 'endure'
+      ? 'npm run endure --'
+      : 'node test/lab/machinery/endurance/main.ts';
+  const end = beginRun(runsPath, {
+    source: fingerprintSource(sourceRoot),
+    commit: buildSuffixOf(sourceRoot).split('.g')[1] ?? 'none',
+    command: [program, ...process.argv.slice(2)].join(' '),
+    ...{ seed, askedMinutes },
+  });
   await writeFiguresPage();
+  return (ending: Partial<Ending>): Promise<void> => {
+    end(ending);
+    return writeFiguresPage();
+  };
 }
 
 function describeResult({ failure, excuses, ...counts }: Result): string {
   const figures = Object.entries(counts).map(
     ([what, count]) => `${count} ${what.replace(/[A-Z]/, ' $&').toLowerCase()}`,
   );
-  const excused = `${excuses.length} excused${excuses.length === 0 ? '' : ` (${[...new Set(excuses)].join(', ')})`}`;
+  const excused = `${excuses.length} excused${excuses.length === 0 ? '' : ` (${excuses.join('; ')})`}`;
   return `${failure === null ? 'passed' : `FAILED: ${failure}`}; ${[...figures, excused].join(', ')}`;
 }
 
