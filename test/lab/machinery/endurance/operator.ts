@@ -85,8 +85,12 @@ export function startOperator(
     if (action.kind !== 'repair')
       return await type(action.kind === 'add-disks' ? [...words, '--yes'] : words);
     const preview = await ask<PreviewView>(cluster, [...words, '--dry-run']);
-    for (const choice of preview === null ? [] : choose(preview, action.subject)) {
-      if (!(await type([...words, ...choice]))) continue;
+    const choices = preview === null ? [] : choose(preview, action.subject);
+    // The most cautious one may have been refused only because Mortar was busy. So it is tried again once another one is possible.
+    for (const [at, choice] of choices.entries()) {
+      if (at > 0 && !(await ask<PreviewView>(cluster, [...words, ...choice, '--dry-run']))?.plan) continue;
+      const isTyped = (each: readonly string[] = []) => type([...words, ...each]);
+      if (!(await isTyped(choices[0])) && !(at > 0 && (await isTyped(choice)))) continue;
       if (choice.includes('--discard')) discarding.add(action.subject);
       return true;
     }
