@@ -100,7 +100,7 @@ export const slowLabTests = {
     ['lab/resilience/planted-bugs', 1500, 'long', 'machinery/endurance/'],
     ['lab/resilience/power-cuts', 600, 'long', 'crash'],
     ['lab/resilience/returning-bricks', 780, 'turn', 'work/crash/ report/fence heal-crashes'],
-    ['lab/self-tests/endurance-judge', 1, 'turn', 'machinery/endurance/'],
+    ['lab/self-tests/endurance-judge', 8, 'turn', 'machinery/endurance/'],
     ['lab/self-tests/gluster-contract', 260, 'turn', 'test/simulation/gluster/'],
     ['lab/self-tests/process-identity', 1, 'turn', 'machinery/host/'],
     ['lab/self-tests/requirements', 1, 'turn', 'machinery/host/requirements describe-lab'],

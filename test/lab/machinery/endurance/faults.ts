@@ -3,6 +3,7 @@ import type { Random } from '../../../simulation/random.ts';
 import type { Server } from '../servers/server.ts';
 import { killDisk, withLateDisk, writeToBrick } from './brick-faults.ts';
 import { setClock } from './clock.ts';
+import { replaceBrick } from './requests.ts';
 import type { Scene } from './scene.ts';
 
 export interface Fault {
@@ -11,6 +12,8 @@ export interface Fault {
   readonly isDestructive?: true;
   /** It always takes bricks away from clients. */
   readonly isOutage?: true;
+  /** It is a change that the operator requests, and does not count as a fault. A short run has it only if it is named. */
+  readonly isRequest?: true;
   /** Resolves when the cause is undone. `victim` is a random server. */
   strike(scene: Scene, victim: Server, random: Random): Promise<void>;
 }
@@ -98,6 +101,7 @@ export const faults = {
     },
   },
   'write-to-brick': { weight: 2, isDestructive: true, strike: writeToBrick },
+  replacement: { weight: 2, isRequest: true, isDestructive: true, strike: replaceBrick },
 } as const satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof faults;

@@ -65,7 +65,7 @@ export function createScene(parts: {
   }
 
   return {
-    ...{ cluster, records, last, scrub },
+    ...{ cluster, records, note, last, scrub },
     /** Called before bricks are taken away from clients. */
     beginOutage(): void {
       for (const record of records.values()) record.loseConnections();

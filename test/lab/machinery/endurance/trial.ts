@@ -34,8 +34,8 @@ const minuteMs = 60_000;
 /** After so long without OK, the next fault strikes anyway, and at the end the operator accepts losses. */
 const patienceMs = 4 * minuteMs;
 const recoveryMs = 8 * minuteMs;
-/** The reboots take about five minutes. */
-const leastRunForRebootsMs = 15 * minuteMs;
+/** The reboots take about five minutes, and a request up to half of that. */
+const longRunMs = 15 * minuteMs;
 
 export async function sufferFaults(
   trial: Trial,
@@ -44,8 +44,8 @@ export async function sufferFaults(
 ): Promise<void> {
   const { scene, random, note, tally, signal } = trial;
   const endAt = Date.now() + durationMs;
-  const hasReboots = durationMs >= leastRunForRebootsMs && names.length === faultNames.length;
-  let rebootAt = hasReboots ? Date.now() + random.next() * (durationMs / 2) : Infinity;
+  const [isLong, hasAll] = [durationMs >= longRunMs, names.length === faultNames.length];
+  let rebootAt = isLong && hasAll ? Date.now() + random.next() * (durationMs / 2) : Infinity;
   for (let turn = 0; Date.now() < endAt && !signal.aborted; turn += 1) {
     const draw = random.stream(`turn ${turn}`);
     const isPatient = turn === 0 || draw.chance(0.7);
@@ -65,6 +65,7 @@ export async function sufferFaults(
     }
     const possible = names
       .map((name): Fault => faults[name])
+      .filter((fault) => !fault.isRequest || isLong || !hasAll)
       .filter((fault) => !fault.isDestructive || scene.isWhole());
     if (possible.length === 0 || Date.now() >= endAt) {
       await sleep(Math.min(minuteMs / 2, Math.max(0, endAt - Date.now())));
@@ -76,7 +77,7 @@ export async function sufferFaults(
     tally.isStriking = true;
     await fault.strike(scene, draw.pick(scene.cluster.servers), draw);
     tally.isStriking = false;
-    note('its cause is undone');
+    if (!fault.isRequest) note('its cause is undone');
   }
 }
 
