@@ -3,6 +3,7 @@ import type { Random } from '../../../simulation/random.ts';
 import type { Server } from '../servers/server.ts';
 import { killDisk, withLateDisk, writeToBrick } from './brick-faults.ts';
 import { setClock } from './clock.ts';
+import { replaceBrick } from './requests.ts';
 import type { Scene } from './scene.ts';
 
 export interface Fault {
@@ -11,6 +12,8 @@ export interface Fault {
   readonly isDestructive?: true;
   /** It always takes bricks away from clients. */
   readonly isOutage?: true;
+  /** It is a change that the operator requests, and does not count as a fault. A short run has it only if it is named. */
+  readonly isRequest?: true;
   /** Resolves when the cause is undone. `victim` is a random server. */
   strike(scene: Scene, victim: Server, random: Random): Promise<void>;
 }
@@ -29,12 +32,12 @@ const processes = {
 export const faults = {
   'killed-process': {
     weight: 5,
-    async strike({ last, countOutage }, victim, random) {
+    async strike({ last, beginOutage }, victim, random) {
       for (const [name, pattern] of random.shuffled(Object.entries(processes))) {
         const pids = (await victim.run(['pgrep', '--full', pattern])).stdout.match(/\d+/g);
         if (pids === null) continue;
         // Debian's unit ends the bricks together with glusterd.
-        if (name === 'a brick' || name === 'glusterd') countOutage();
+        if (name === 'a brick' || name === 'glusterd') beginOutage();
         // GlusterFS logs a SIGSEGV as a crash.
         const signal = random.pick(['KILL', 'SEGV']);
         await victim.run(['kill', '-s', signal, random.pick(pids)]);
@@ -81,8 +84,7 @@ export const faults = {
   'full-root': {
     weight: 2,
     isOutage: true,
-    async strike({ last, noteFullRoot }, victim) {
-      noteFullRoot(victim);
+    async strike({ last }, victim) {
       await victim.sh(`fallocate --length $(($(df --output=avail -B1 / | tail -n 1) + 1)) /full || true
         cat /dev/zero >>/full 2>/dev/null || true`);
       await last(`the root of ${victim.name} is full`);
@@ -99,6 +101,7 @@ export const faults = {
     },
   },
   'write-to-brick': { weight: 2, isDestructive: true, strike: writeToBrick },
+  replacement: { weight: 2, isRequest: true, isDestructive: true, strike: replaceBrick },
 } as const satisfies Record<string, Fault>;
 
 export type FaultName = keyof typeof faults;

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { HealthView } from '../../../../coordinator/api/views/health-view.ts';
 import type { Random } from '../../../simulation/random.ts';
 import type { Alerts } from './alerts.ts';
-import { checkFiles, type VolumeProblem } from './check-files.ts';
+import { checkFiles, countFiles, type VolumeProblem } from './check-files.ts';
 import { setClock } from './clock.ts';
 import { type Fault, type FaultName, faultNames, faults } from './faults.ts';
 import type { Operator } from './operator.ts';
@@ -27,15 +27,15 @@ export interface Trial {
   readonly random: Random;
   readonly note: (line: string) => void;
   readonly signal: AbortSignal;
-  readonly tally: { checks: number; isStriking: boolean; readonly excuses: string[] };
+  readonly tally: { checks: number; isStriking: boolean };
 }
 
 const minuteMs = 60_000;
 /** After so long without OK, the next fault strikes anyway, and at the end the operator accepts losses. */
 const patienceMs = 4 * minuteMs;
 const recoveryMs = 8 * minuteMs;
-/** The reboots take about five minutes. */
-const leastRunForRebootsMs = 15 * minuteMs;
+/** The reboots take about five minutes, and a request up to half of that. */
+const longRunMs = 15 * minuteMs;
 
 export async function sufferFaults(
   trial: Trial,
@@ -44,8 +44,8 @@ export async function sufferFaults(
 ): Promise<void> {
   const { scene, random, note, tally, signal } = trial;
   const endAt = Date.now() + durationMs;
-  const hasReboots = durationMs >= leastRunForRebootsMs && names.length === faultNames.length;
-  let rebootAt = hasReboots ? Date.now() + random.next() * (durationMs / 2) : Infinity;
+  const [isLong, hasAll] = [durationMs >= longRunMs, names.length === faultNames.length];
+  let rebootAt = isLong && hasAll ? Date.now() + random.next() * (durationMs / 2) : Infinity;
   for (let turn = 0; Date.now() < endAt && !signal.aborted; turn += 1) {
     const draw = random.stream(`turn ${turn}`);
     const isPatient = turn === 0 || draw.chance(0.7);
@@ -59,12 +59,13 @@ export async function sufferFaults(
     if (scene.isWhole() && Date.now() >= rebootAt) {
       rebootAt = Infinity;
       scene.beginFault();
-      scene.countOutage();
+      scene.beginOutage();
       await rebootAll(scene.cluster, note);
       continue;
     }
     const possible = names
       .map((name): Fault => faults[name])
+      .filter((fault) => !fault.isRequest || isLong || !hasAll)
       .filter((fault) => !fault.isDestructive || scene.isWhole());
     if (possible.length === 0 || Date.now() >= endAt) {
       await sleep(Math.min(minuteMs / 2, Math.max(0, endAt - Date.now())));
@@ -72,11 +73,11 @@ export async function sufferFaults(
     }
     const fault = draw.pick(possible.flatMap((each) => Array<Fault>(each.weight).fill(each)));
     scene.beginFault();
-    if (fault.isOutage) scene.countOutage();
+    if (fault.isOutage) scene.beginOutage();
     tally.isStriking = true;
     await fault.strike(scene, draw.pick(scene.cluster.servers), draw);
     tally.isStriking = false;
-    note('its cause is undone');
+    if (!fault.isRequest) note('its cause is undone');
   }
 }
 
@@ -129,13 +130,10 @@ async function reachOk(
     const health = await watch.next();
     if (health !== null && endsEarly(health)) return false;
     if (health?.status !== 'ok') continue;
-    const problems = await checkFiles(scene, watch, random, ({ volume, path, sentence }, excuse) => {
-      tally.excuses.push(excuse);
-      note(`excused by ${excuse}: ${volume}/${path} ${sentence}`);
-    });
+    const problems = await checkFiles(scene, watch, random, note);
     if (problems === null) continue;
     if (problems.length > 0)
-      throw new Broken(`health is OK, but ${problems.length} files are wrong`, problems);
+      throw new Broken(`health is OK, but ${countFiles(problems)} files are wrong`, problems);
     tally.checks += 1;
     note('all files are right');
     // Short heals and restarts are only notices.
