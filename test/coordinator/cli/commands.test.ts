@@ -119,7 +119,7 @@ describe('a cluster with room to grow', () => {
     ],
     [
       ['grow', 'vol1', '--dry-run'],
-      ['decision', 'plan', 'timeToFull', 'descriptions', 'caveats', 'proposed'],
+      ['decision', 'plan', 'timeToFull', 'descriptions', 'caveats', 'proposed', 'version'],
     ],
   ])('mortar %j --json prints JSON and nothing else', async (args, keys) => {
     const { stdout, stderr } = await runMortar([...args, '--json'], { url });
