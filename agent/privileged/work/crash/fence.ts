@@ -11,8 +11,9 @@ systemctl list-units --full --plain --no-legend 'mortar-task-*' | grep -F -- "$4
 umount "$1" || exit
 for attempt in $(seq "$3"); do said=$(gluster --mode=script volume start "$2" force 2>&1) && exit; sleep 2; done
 rm "$5"; [ "$3" = 0 ] || { echo "$said" >&2; false; }`;
-/** Unlike a signal, gf_attach leaves the other bricks of a multiplexed process running. */
-const stopScript = `gf_attach -d "$(tr '\\0' '\\n' <"/proc/$1/cmdline" | sed -n '/^-S$/{n;p;q}')" "$2"`;
+/** Unlike a signal, gf_attach leaves the other bricks of a multiplexed process running. With its last brick, that can end before it answers. */
+const stopScript = `gf_attach -d "$(tr '\\0' '\\n' <"/proc/$1/cmdline" | sed -n '/^-S$/{n;p;q}')" "$2" ||
+timeout 30 tail --pid="$1" --sleep-interval=0.1 --follow /dev/null`;
 
 /** This file is locked while a fence is lifted, and then stays until the brick has to start again. */
 export function liftMarkOf(brick: string): string {
